@@ -5,7 +5,7 @@
 
 use slotscope_core::{cluster::nodes_conf::copied, sim::HostIdx};
 
-use super::Page;
+use crate::source::picture::Picture;
 
 /// The default port of `redis-cli`.
 const DEFAULT_PORT: u16 = 6379;
@@ -24,9 +24,10 @@ struct Address {
 pub(super) struct Addresses(Vec<Address>);
 
 impl Addresses {
-    pub(super) fn of(page: &Page) -> Self {
-        let (picture, mut all) = (&page.run.picture, Vec::new());
-        for node in copied::find(&page.pasted).map(|found| found.nodes).unwrap_or_default() {
+    /// Collects the addresses from the pasted text and from the names on the stage.
+    pub(super) fn new(picture: &Picture, pasted: &str) -> Self {
+        let mut all = Vec::new();
+        for node in copied::find(pasted).map(|found| found.nodes).unwrap_or_default() {
             let Some(server) = picture.ids.get(&node.id).copied() else { continue };
             let ip = node.endpoint.ip.map(|ip| ip.to_string());
             for host in [ip.unwrap_or_default(), node.endpoint.hostname] {
@@ -70,8 +71,22 @@ impl Addresses {
         split(word).and_then(|(host, port)| self.server(host, Some(port)))
     }
 
+    /// The machines of a pasted cluster with their servers; empty if all servers have the same
+    /// host.
+    pub(super) fn machines(&self, picture: &Picture) -> Vec<(String, Vec<HostIdx>)> {
+        let mut machines: Vec<(String, Vec<HostIdx>)> = Vec::new();
+        for server in picture.here() {
+            let Some(name) = self.machine(server) else { continue };
+            match machines.iter_mut().find(|(known, _)| known == name) {
+                Some((_, servers)) => servers.push(server),
+                None => machines.push((name.into(), vec![server])),
+            }
+        }
+        if machines.len() > 1 { machines } else { Vec::new() }
+    }
+
     /// The machine of a server.
-    pub(super) fn machine(&self, server: HostIdx) -> Option<&str> {
+    fn machine(&self, server: HostIdx) -> Option<&str> {
         self.0.iter().find(|entry| entry.server == server).map(|entry| entry.host.as_str())
     }
 }
@@ -82,31 +97,13 @@ fn split(address: &str) -> Option<(&str, u16)> {
     Some((host.trim_start_matches('[').trim_end_matches(']'), port.parse().ok()?))
 }
 
-impl Page {
-    /// The machines of a pasted cluster with their servers; empty if all servers have the same
-    /// host.
-    #[must_use]
-    pub fn machines(&self) -> Vec<(String, Vec<HostIdx>)> {
-        let addresses = Addresses::of(self);
-        let mut machines: Vec<(String, Vec<HostIdx>)> = Vec::new();
-        for server in self.run.picture.here() {
-            let Some(name) = addresses.machine(server) else { continue };
-            match machines.iter_mut().find(|(known, _)| known == name) {
-                Some((_, servers)) => servers.push(server),
-                None => machines.push((name.into(), vec![server])),
-            }
-        }
-        if machines.len() > 1 { machines } else { Vec::new() }
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use slotscope_core::sim::Action;
 
     use super::*;
     use crate::model::{
-        Cmd, ConsoleError, ConsoleMsg, FormKind, FormMsg, Msg, Settings, ShareScope,
+        Cmd, ConsoleError, ConsoleMsg, FormKind, FormMsg, Msg, Page, Settings, ShareScope,
     };
 
     /// Three machines, each with a master and another master's replica. Their ports differ by

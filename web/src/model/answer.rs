@@ -10,7 +10,7 @@ use slotscope_core::{
     time::Instant,
 };
 
-use super::Page;
+use super::Run;
 
 /// An answer.
 #[derive(Clone, Debug)]
@@ -35,11 +35,11 @@ impl Answer<'_> {
     }
 }
 
-impl Page {
+impl Run {
     /// A node's answer to a question; `None` while the node is not running.
     #[must_use]
     pub fn answer(&self, host: HostIdx, why: Why) -> Option<Answer<'_>> {
-        let now = self.run.sim.world().why(host, why)?;
+        let now = self.sim.world().why(host, why)?;
         let is_master_healthy =
             matches!(now, Reason::ElectionWaits(ElectionWait::MasterNotFail { pfail: false, .. }));
         let past = if is_master_healthy { self.lost_election(host) } else { None };
@@ -48,13 +48,13 @@ impl Page {
 
     /// The record that ended the last election that this replica could have won.
     fn lost_election(&self, host: HostIdx) -> Option<&Record> {
-        let past = || self.run.sim.history().until(self.run.sim.now()).iter().rev();
+        let past = || self.sim.history().until(self.sim.now()).iter().rev();
         for record in past().filter(|record| record.host == Some(host)) {
             match &record.what {
                 // Another replica has won, and this one follows it; or it is the master that was replaced.
                 What::Decided(Reason::Demoted(Demotion { of, .. })) => {
-                    let winner = self.run.sim.world().host_of(*of)?;
-                    let id = self.run.sim.world().snapshot(host)?.id;
+                    let winner = self.sim.world().host_of(*of)?;
+                    let id = self.sim.world().snapshot(host)?.id;
                     let won = past().find_map(|earlier| match &earlier.what {
                         What::Decided(Reason::Elected { replaced, .. })
                             if earlier.host == Some(winner) =>
@@ -79,8 +79,8 @@ impl Page {
 
     /// A vote that was denied to this replica in the attempt that ended at `ended`.
     fn denied_vote(&self, host: HostIdx, ended: Instant) -> Option<&Record> {
-        let id = self.run.sim.world().snapshot(host)?.id;
-        let past = self.run.sim.history().until(ended).iter().rev();
+        let id = self.sim.world().snapshot(host)?.id;
+        let past = self.sim.history().until(ended).iter().rev();
         let mut attempt = past.take_while(|record| {
             let asked = matches!(&record.what, What::Decided(Reason::Manual(verdict))
                 if matches!(verdict.step, ManualStep::Asked(_)));
@@ -102,7 +102,7 @@ mod tests {
 
     use super::*;
     use crate::{
-        model::{Msg, Settings},
+        model::{Msg, Page, Settings},
         source::sim::{Sim, lab_plan_of},
     };
 
@@ -127,7 +127,7 @@ mod tests {
         while page.run.turning.looks() {
             page.frame(0.0, 0.0, 0.0, || true);
         }
-        let answer = page.answer(host, Why::NotElected).unwrap();
+        let answer = page.run.answer(host, Why::NotElected).unwrap();
         let (_, reason, _) = answer.decided(page.now()).unwrap();
         (reason.card().id, page.run.turning.found().map(|found| found.change.clone()))
     }

@@ -5,11 +5,11 @@
 
 use slotscope_core::{
     server::{command, resp::Parser},
-    sim::{Action, HostIdx, Terminal, What},
+    sim::{Action, Terminal},
     slot::{Slot, checksum, hashed_part, key_slot},
 };
 
-use super::{Cmd, ConsoleMsg, Page, Tab, act::address, addresses::Addresses};
+use super::{ConsoleMsg, Run, act::address, addresses::Addresses};
 use crate::{
     scene::{id_of, redirected},
     source::picture::Picture,
@@ -34,6 +34,22 @@ pub struct Console {
     history: Vec<String>,
     /// How many lines back the up arrow has gone.
     back: usize,
+}
+
+/// The result of a message, as far as the rest of the page has to react to it.
+#[derive(Clone, Copy, Debug)]
+pub(super) enum ConsoleEvent {
+    Opened,
+    /// A button or a completion has changed the line.
+    Edited,
+    /// The cluster manager was interrupted.
+    Interrupted,
+    /// A question of the cluster manager was answered.
+    Answered,
+    /// A line was submitted. The cluster manager needs simulated time to pass.
+    Executed {
+        needs_time: bool,
+    },
 }
 
 /// Why a line was not sent.
@@ -99,6 +115,165 @@ impl Console {
             crc: checksum(key),
             slot: key_slot(key),
         })
+    }
+
+    /// Handles a message. `pasted` is the text of a pasted cluster, whose addresses a line may use.
+    pub(super) fn update(
+        &mut self,
+        msg: ConsoleMsg,
+        run: &mut Run,
+        pasted: &str,
+    ) -> Option<ConsoleEvent> {
+        match msg {
+            ConsoleMsg::Opened => return Some(ConsoleEvent::Opened),
+            ConsoleMsg::Typed(line) => {
+                self.line = line;
+                self.trouble = None;
+                self.offers.clear();
+            }
+            ConsoleMsg::Complete => {
+                let (line, offers) = complete(&self.line, &run.picture);
+                (self.line, self.offers) = (line, offers);
+                return Some(ConsoleEvent::Edited);
+            }
+            ConsoleMsg::Interrupted => {
+                self.line.clear();
+                if run.picture.terminal != Terminal::Free {
+                    run.act(vec![Action::Interrupt]);
+                    return Some(ConsoleEvent::Interrupted);
+                }
+            }
+            ConsoleMsg::Piece(piece) => {
+                let line = &mut self.line;
+                let word = piece.chars().all(char::is_alphabetic);
+                if word && !line.is_empty() && !line.ends_with(' ') {
+                    line.push(' ');
+                }
+                line.push_str(piece);
+                if word {
+                    line.push(' ');
+                }
+                return Some(ConsoleEvent::Edited);
+            }
+            ConsoleMsg::Earlier => self.recall(self.back + 1),
+            ConsoleMsg::Later => self.recall(self.back.saturating_sub(1)),
+            ConsoleMsg::FollowFlipped => self.follows ^= true,
+            ConsoleMsg::Entered => return self.submit(run, pasted),
+            ConsoleMsg::Ready(line) => {
+                self.line = line;
+                return self.submit(run, pasted);
+            }
+        }
+        None
+    }
+
+    fn submit(&mut self, run: &mut Run, pasted: &str) -> Option<ConsoleEvent> {
+        let line = core::mem::take(&mut self.line);
+        self.offers.clear();
+        if run.picture.terminal == Terminal::Asks {
+            run.act(vec![Action::Type(line)]);
+            return Some(ConsoleEvent::Answered);
+        }
+        if line.trim().is_empty() {
+            return None;
+        }
+        self.push_history(line.trim());
+        match parse_line(&substitute_node_ids(&line, &run.picture)) {
+            Err(trouble) => {
+                self.trouble = Some(trouble);
+                self.line = line;
+                Some(ConsoleEvent::Executed { needs_time: false })
+            }
+            Ok(parsed) => {
+                self.trouble = None;
+                self.execute(&parsed, run, pasted);
+                Some(ConsoleEvent::Executed { needs_time: parsed.is_manager })
+            }
+        }
+    }
+
+    fn execute(&mut self, line: &Line, run: &mut Run, pasted: &str) {
+        if let Some(port) = line.server_port {
+            match run.picture.by_port(port) {
+                Some(host) if run.picture.is_up(host) => {
+                    self.trouble = Some(ConsoleError::PortTaken);
+                }
+                Some(host) => run.act(vec![Action::Restart(host)]),
+                None => run.act(vec![Action::Add(port)]),
+            }
+            return;
+        }
+        let addresses = Addresses::new(&run.picture, pasted);
+        if line.is_manager {
+            let mut words = line.words.clone();
+            for word in &mut words {
+                if let Some(server) = addresses.server_at(word) {
+                    *word = address(run.picture.port(server));
+                }
+            }
+            // There is only one cluster, so its address is optional.
+            if words.len() == 1
+                && words[0] != "help"
+                && let Some(host) = run.console_node()
+            {
+                words.push(address(run.picture.port(host)));
+            }
+            run.act(vec![Action::Manage(words)]);
+            return;
+        }
+        let host = line.host.as_deref();
+        let own = host.and_then(|host| addresses.server(host, line.port));
+        if own.is_some() {
+            run.selected = own;
+        } else if host.is_some_and(|host| !addresses.is_local(host)) {
+            self.trouble = Some(ConsoleError::NoSuchAddress);
+            return;
+        } else if let Some(port) = line.port {
+            let Some(host) = run.picture.by_port(port) else {
+                self.trouble = Some(ConsoleError::NoSuchPort);
+                return;
+            };
+            run.selected = Some(host);
+        }
+        self.follows = line.follows.unwrap_or(self.follows);
+        let Some(mut to) = run.console_node() else { return };
+        if line.words.is_empty() {
+            return;
+        }
+        for _ in 0..=REDIRECTIONS_MAX {
+            let before = run.sim.world().next_seq();
+            run.act(vec![Action::Command(to, line.words.clone())]);
+            let redirection = run.answer_since(before).and_then(|answer| redirected(&answer));
+            let Some((is_ask, port)) = redirection.filter(|_| self.follows) else { return };
+            let Some(next) = run.picture.by_port(port) else { return };
+            to = next;
+            run.selected = Some(to);
+            if is_ask {
+                run.act(vec![Action::Command(to, vec!["ASKING".into()])]);
+            }
+        }
+    }
+
+    fn push_history(&mut self, line: &str) {
+        self.back = 0;
+        if self.history.last().is_none_or(|last| last != line) {
+            self.history.push(line.to_owned());
+        }
+        if self.history.len() > HISTORY_MAX {
+            self.history.remove(0);
+        }
+    }
+
+    fn recall(&mut self, back: usize) {
+        if back == 0 {
+            self.line.clear();
+            self.back = 0;
+        } else if let Some(line) =
+            self.history.len().checked_sub(back).and_then(|at| self.history.get(at))
+        {
+            self.line.clone_from(line);
+            self.back = back;
+        }
     }
 }
 
@@ -187,163 +362,6 @@ fn parse_line(line: &str) -> Result<Line, ConsoleError> {
     }
     parsed.words = words;
     Ok(parsed)
-}
-
-impl Page {
-    /// The node that gets commands: the selected one, or else the first one that is running.
-    #[must_use]
-    pub fn console_node(&self) -> Option<HostIdx> {
-        let running = || self.run.picture.each().find(|host| self.run.picture.is_up(*host));
-        self.run.selected.or_else(running).or_else(|| self.run.picture.each().next())
-    }
-
-    pub(super) fn console(&mut self, msg: ConsoleMsg) -> Vec<Cmd> {
-        let console = &mut self.console;
-        match msg {
-            ConsoleMsg::Opened => {
-                self.tab = Tab::Console;
-                return vec![Cmd::FocusConsole];
-            }
-            ConsoleMsg::Typed(line) => {
-                console.line = line;
-                console.trouble = None;
-                console.offers.clear();
-            }
-            ConsoleMsg::Complete => {
-                let (line, offers) = complete(&console.line, &self.run.picture);
-                (console.line, console.offers) = (line, offers);
-                return vec![Cmd::FocusConsole];
-            }
-            ConsoleMsg::Interrupted => {
-                console.line.clear();
-                if self.run.picture.terminal != Terminal::Free {
-                    self.act(Action::Interrupt);
-                }
-            }
-            ConsoleMsg::Piece(piece) => {
-                let line = &mut console.line;
-                let word = piece.chars().all(char::is_alphabetic);
-                if word && !line.is_empty() && !line.ends_with(' ') {
-                    line.push(' ');
-                }
-                line.push_str(piece);
-                if word {
-                    line.push(' ');
-                }
-                return vec![Cmd::FocusConsole];
-            }
-            ConsoleMsg::Earlier => console.recall(console.back + 1),
-            ConsoleMsg::Later => console.recall(console.back.saturating_sub(1)),
-            ConsoleMsg::FollowFlipped => console.follows ^= true,
-            ConsoleMsg::Entered => self.submit_console_line(),
-            ConsoleMsg::Ready(line) => {
-                console.line = line;
-                self.submit_console_line();
-            }
-        }
-        Vec::new()
-    }
-
-    fn submit_console_line(&mut self) {
-        let line = core::mem::take(&mut self.console.line);
-        self.console.offers.clear();
-        if self.run.picture.terminal == Terminal::Asks {
-            self.act(Action::Type(line));
-            self.play.playing = true;
-            return;
-        }
-        if line.trim().is_empty() {
-            return;
-        }
-        self.tab = Tab::Console;
-        self.console.push_history(line.trim());
-        match parse_line(&substitute_node_ids(&line, &self.run.picture)) {
-            Err(trouble) => {
-                self.console.trouble = Some(trouble);
-                self.console.line = line;
-            }
-            Ok(parse_line) => {
-                self.console.trouble = None;
-                self.run_console_line(&parse_line);
-            }
-        }
-    }
-
-    fn run_console_line(&mut self, line: &Line) {
-        if let Some(port) = line.server_port {
-            match self.run.picture.by_port(port) {
-                Some(host) if self.run.picture.is_up(host) => {
-                    self.console.trouble = Some(ConsoleError::PortTaken);
-                }
-                Some(host) => self.act(Action::Restart(host)),
-                None => self.act(Action::Add(port)),
-            }
-            return;
-        }
-        let addresses = Addresses::of(self);
-        if line.is_manager {
-            let mut words = line.words.clone();
-            for word in &mut words {
-                if let Some(server) = addresses.server_at(word) {
-                    *word = address(self.run.picture.port(server));
-                }
-            }
-            // There is only one cluster, so its address is optional.
-            if words.len() == 1
-                && words[0] != "help"
-                && let Some(host) = self.console_node()
-            {
-                words.push(address(self.run.picture.port(host)));
-            }
-            self.act(Action::Manage(words));
-            // The manager needs simulated time to pass.
-            self.play.playing = true;
-            return;
-        }
-        let host = line.host.as_deref();
-        let own = host.and_then(|host| addresses.server(host, line.port));
-        if own.is_some() {
-            self.run.selected = own;
-        } else if host.is_some_and(|host| !addresses.is_local(host)) {
-            self.console.trouble = Some(ConsoleError::NoSuchAddress);
-            return;
-        } else if let Some(port) = line.port {
-            let Some(host) = self.run.picture.by_port(port) else {
-                self.console.trouble = Some(ConsoleError::NoSuchPort);
-                return;
-            };
-            self.run.selected = Some(host);
-        }
-        self.console.follows = line.follows.unwrap_or(self.console.follows);
-        let Some(mut to) = self.console_node() else { return };
-        if line.words.is_empty() {
-            return;
-        }
-        for _ in 0..=REDIRECTIONS_MAX {
-            let before = self.run.sim.world().next_seq();
-            self.act(Action::Command(to, line.words.clone()));
-            let redirection = self.answer_since(before).and_then(|answer| redirected(&answer));
-            let Some((is_ask, port)) = redirection.filter(|_| self.console.follows) else { return };
-            let Some(next) = self.run.picture.by_port(port) else { return };
-            to = next;
-            self.run.selected = Some(to);
-            if is_ask {
-                self.act(Action::Command(to, vec!["ASKING".into()]));
-            }
-        }
-    }
-
-    /// The reply since record `seq`, if there is one yet. Some replies wait for the disk, or never
-    /// come.
-    fn answer_since(&self, seq: u64) -> Option<String> {
-        let items = self.run.sim.history().items();
-        items[items.partition_point(|record| record.seq < seq)..].iter().rev().find_map(|record| {
-            match &record.what {
-                What::Answer(text) => Some(text.clone()),
-                _ => None,
-            }
-        })
-    }
 }
 
 /// The most common options of the cluster manager.
@@ -447,33 +465,12 @@ fn complete(line: &str, picture: &Picture) -> (String, Vec<String>) {
     }
 }
 
-impl Console {
-    fn push_history(&mut self, line: &str) {
-        self.back = 0;
-        if self.history.last().is_none_or(|last| last != line) {
-            self.history.push(line.to_owned());
-        }
-        if self.history.len() > HISTORY_MAX {
-            self.history.remove(0);
-        }
-    }
-
-    fn recall(&mut self, back: usize) {
-        if back == 0 {
-            self.line.clear();
-            self.back = 0;
-        } else if let Some(line) =
-            self.history.len().checked_sub(back).and_then(|at| self.history.get(at))
-        {
-            self.line.clone_from(line);
-            self.back = back;
-        }
-    }
-}
-
 #[cfg(test)]
 mod tests {
+    use slotscope_core::sim::HostIdx;
+
     use super::*;
+    use crate::model::Page;
 
     #[test]
     fn lines_are_read_as_redis_cli_reads_them() {

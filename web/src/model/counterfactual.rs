@@ -2,11 +2,11 @@
 
 use slotscope_core::{
     explain::Card,
-    sim::{Change, Counterfactual, Search},
+    sim::{Counterfactual, Search},
     time::Instant,
 };
 
-use super::{Page, Tab, WhyQuestion};
+use super::{Run, WhyQuestion};
 
 /// How many events are simulated between two checks of the frame budget.
 const EVENTS_PER_STEP: u32 = 256;
@@ -56,20 +56,19 @@ impl CounterfactualSearch {
     }
 }
 
-impl Page {
+impl Run {
     /// Starts a search if another card was opened, or if a question is now asked at another time.
-    pub(super) fn start_counterfactual(&mut self) {
-        let card = self.run.asked.filter(|_| self.tab == Tab::Why);
-        let asked = card.map(|card| (self.run.branches.here.id, card));
-        let now = self.run.sim.now();
-        let changes = matches!(card, Some(WhyQuestion::Question(..))) && !self.play.playing;
-        if asked == self.run.turning.asked && (!changes || self.run.turning.at == now) {
+    pub(super) fn update_counterfactual(&mut self, card: Option<WhyQuestion>, is_playing: bool) {
+        let asked = card.map(|card| (self.branches.here.id, card));
+        let now = self.sim.now();
+        let changes = matches!(card, Some(WhyQuestion::Question(..))) && !is_playing;
+        if asked == self.turning.asked && (!changes || self.turning.at == now) {
             return;
         }
-        let world = self.run.sim.world();
+        let world = self.sim.world();
         let search = match card {
             Some(WhyQuestion::Record(seq)) => {
-                let decided = self.run.sim.history().decision(seq);
+                let decided = self.sim.history().decision(seq);
                 decided.and_then(|(at, decided)| Search::new(world, at.host?, decided, at.at))
             }
             Some(WhyQuestion::Question(host, why)) => {
@@ -79,21 +78,7 @@ impl Page {
             }
             Some(WhyQuestion::Loss(..) | WhyQuestion::Gone) | None => None,
         };
-        self.run.turning = CounterfactualSearch { asked, at: now, search };
-    }
-
-    /// Opens the run that was found, at the moment of the other decision.
-    pub(super) fn turn(&mut self) {
-        let Some(Counterfactual { change, at, seq }) = self.run.turning.found().cloned() else {
-            return;
-        };
-        if change != Change::Wait {
-            self.compare(None);
-            self.run.leave_card();
-            self.run.branches.change(&mut self.run.sim, &change);
-        }
-        self.stop_at(at);
-        self.run.asked = Some(WhyQuestion::Record(seq));
+        self.turning = CounterfactualSearch { asked, at: now, search };
     }
 }
 
@@ -101,11 +86,11 @@ impl Page {
 mod tests {
     use slotscope_core::{
         explain::Why,
-        sim::{Action, HostIdx},
+        sim::{Action, Change, HostIdx},
     };
 
     use super::*;
-    use crate::model::{Msg, Settings};
+    use crate::model::{Msg, Page, Settings};
 
     /// Opening the counterfactual run shows the card of its own decision, without the old result.
     #[test]

@@ -6,7 +6,7 @@ use slotscope_core::{
     time::Instant,
 };
 
-use super::{Page, Tab, WhyQuestion};
+use super::{Run, WhyQuestion};
 use crate::source::ledger::{self, WriteState};
 
 /// How many events are simulated between two checks of the frame budget.
@@ -41,36 +41,35 @@ impl Forecast {
     }
 }
 
-impl Page {
+impl Run {
     /// Starts the forecasts if a card about a bad outcome was opened.
-    pub(super) fn start_counterfactual_when(&mut self) {
-        let card = self.run.asked.filter(|_| self.tab == Tab::Why);
-        let asked = card.map(|card| (self.run.branches.here.id, card));
+    pub(super) fn update_forecast(&mut self, card: Option<WhyQuestion>) {
+        let asked = card.map(|card| (self.branches.here.id, card));
         // A write that was safe when the card opened may be lost by now.
         let may_change =
-            self.run.forecast.alone.is_none() && matches!(card, Some(WhyQuestion::Loss(..)));
-        if asked == self.run.forecast.asked && !may_change {
+            self.forecast.alone.is_none() && matches!(card, Some(WhyQuestion::Loss(..)));
+        if asked == self.forecast.asked && !may_change {
             return;
         }
         let target = card.and_then(|card| self.forecast_target(card));
         let start = |helped: bool| {
             let (target, between) = target.clone()?;
             let is_needed = !helped || matches!(target, ForecastTarget::Write(..));
-            is_needed.then(|| Forecaster::new(self.run.sim.world(), target, between, helped))
+            is_needed.then(|| Forecaster::new(self.sim.world(), target, between, helped))
         };
-        self.run.forecast = Forecast { asked, alone: start(false), helped: start(true) };
+        self.forecast = Forecast { asked, alone: start(false), helped: start(true) };
     }
 
     /// The bad outcome on a card, and the time span in which it was decided.
     fn forecast_target(&self, card: WhyQuestion) -> Option<(ForecastTarget, (Instant, Instant))> {
-        let history = self.run.sim.history();
+        let history = self.sim.history();
         let (app, write) = match card {
             WhyQuestion::Loss(app, write) => (app, write),
             WhyQuestion::Gone => return None,
             WhyQuestion::Question(host, why) => {
-                let answer = self.run.sim.world().why(host, why);
+                let answer = self.sim.world().why(host, why);
                 let failed = answer.is_some_and(|reason| has_failed(&reason));
-                return self.election_target(host, self.run.sim.now()).filter(|_| failed);
+                return self.election_target(host, self.sim.now()).filter(|_| failed);
             }
             WhyQuestion::Record(seq) => {
                 let (record, reason) = history.decision(seq)?;
@@ -79,7 +78,7 @@ impl Page {
                     .filter(|_| has_failed(reason));
             }
         };
-        let all = ledger::writes(history, self.run.sim.end(), 0);
+        let all = ledger::writes(history, self.sim.end(), 0);
         let lost = all.into_iter().find(|one| (one.app, one.number) == (app, write))?;
         let WriteState::Lost { seen } = lost.fate else { return None };
         Some((ForecastTarget::Write(lost.key, lost.slot, write), (lost.confirmed?, seen)))
@@ -91,9 +90,9 @@ impl Page {
         replica: HostIdx,
         failed: Instant,
     ) -> Option<(ForecastTarget, (Instant, Instant))> {
-        let master = self.run.sim.world().snapshot(replica)?.myself().master?;
-        let master = self.run.sim.world().host_of(master)?;
-        let past = self.run.sim.world().journal().iter().rev().filter(|entry| entry.at <= failed);
+        let master = self.sim.world().snapshot(replica)?.myself().master?;
+        let master = self.sim.world().host_of(master)?;
+        let past = self.sim.world().journal().iter().rev().filter(|entry| entry.at <= failed);
         let mut done = past.filter(|entry| entry.action.hosts().contains(&master));
         Some((ForecastTarget::Election(replica, failed), (done.next()?.at, failed)))
     }
@@ -109,7 +108,7 @@ mod tests {
 
     use super::*;
     use crate::{
-        model::{ClockMsg, Cmd, Msg, Settings},
+        model::{ClockMsg, Cmd, Msg, Page, Settings},
         source::sim::{Sim, lab_plan},
     };
 

@@ -2,7 +2,7 @@
 
 use slotscope_core::sim::{Action, AppPlan, ClientPlan, HostIdx, NodePlan, pasted};
 
-use super::{Page, act::address};
+use super::{Page, Run, act::address, addresses::Addresses};
 use crate::{scene::Role, source::picture::Picture};
 
 /// Actions are grouped, so that at most six are shown at a time.
@@ -164,7 +164,7 @@ impl Form {
     /// Opens a form with defaults that suit the cluster.
     #[must_use]
     pub fn new(asks: FormKind, page: &Page) -> Self {
-        let (picture, machines) = (&page.run.picture, page.machines());
+        let (picture, machines) = (&page.run.picture, pasted_machines(page));
         let asks = if asks == FormKind::Machine && !machines.is_empty() {
             FormKind::OwnMachine
         } else {
@@ -191,7 +191,7 @@ impl Form {
             FormKind::Move => {
                 let from = master.or_else(|| other(None, Some(Role::Voter)));
                 let to = other(from, Some(Role::Empty)).or_else(|| other(from, Some(Role::Voter)));
-                let migration_mode = (page.setting("slotscope-like") == "valkey-9")
+                let migration_mode = (page.run.setting("slotscope-like") == "valkey-9")
                     .then(|| MIGRATION_MODES[0].into());
                 ["1000".into(), port(from), port(to)].into_iter().chain(migration_mode).collect()
             }
@@ -230,7 +230,7 @@ impl Form {
             FormKind::Program => vec!["100".into(), KEYS[0].into(), WAITS[1].into()],
             FormKind::Setting(at) => {
                 let (name, values) = SETTINGS[at.min(SETTINGS.len() - 1)];
-                let now = page.setting(name);
+                let now = page.run.setting(name);
                 let next = values.iter().find(|value| **value != now).unwrap_or(&values[0]);
                 vec![(*next).to_string(), SCOPES[0].into()]
             }
@@ -326,7 +326,7 @@ impl Form {
                 if picture.by_port(port).is_some() {
                     return None;
                 }
-                let member = page.member_port().filter(|_| text(1) != Some("as-stranger"));
+                let member = page.run.member_port().filter(|_| text(1) != Some("as-stranger"));
                 let slave = if text(1) == Some("as-replica") { " --cluster-slave" } else { "" };
                 let join = member.map(|member| {
                     let line = format!("add-node {} {}{slave}", address(port), address(member));
@@ -360,7 +360,7 @@ impl Form {
             FormKind::Machine => crash(picture, &<[_; 2]>::from(two()?)),
             FormKind::OwnMachine => crash(
                 picture,
-                &page.machines().iter().find(|(name, _)| Some(&**name) == text(0))?.1,
+                &pasted_machines(page).iter().find(|(name, _)| Some(&**name) == text(0))?.1,
             ),
             FormKind::Program => {
                 Outcome::Do(vec![Action::App(application(page, number(0)?, text(1), text(2)))])
@@ -369,9 +369,9 @@ impl Form {
                 let (name, values) = SETTINGS.get(at)?;
                 let value = values.iter().find(|value| Some(**value) == text(0))?;
                 let line = split_args(format!("CONFIG SET {name} {value}"));
-                let one = page.run.selected.filter(|_| text(1) == Some("this-server"));
-                let targets: Vec<HostIdx> = match one {
-                    Some(one) => vec![one],
+                let only = page.run.selected.filter(|_| text(1) == Some("this-server"));
+                let targets: Vec<HostIdx> = match only {
+                    Some(only) => vec![only],
                     None => picture.here().filter(|at| picture.is_up(*at)).collect(),
                 };
                 let set = |at| Action::Command(at, line.clone());
@@ -422,12 +422,11 @@ fn remove_node(page: &Page, removed: HostIdx, recipient: HostIdx) -> Option<Outc
     Some(Outcome::Do(vec![Action::Manage(line.split(' ').map(Into::into).collect())]))
 }
 
-impl Page {
+impl Run {
     /// Whether a link has added latency or packet loss.
     #[must_use]
     pub fn is_slowed(&self) -> bool {
-        let past =
-            self.run.sim.world().journal().iter().rev().filter(|e| e.at <= self.run.picture.now);
+        let past = self.sim.world().journal().iter().rev().filter(|e| e.at <= self.picture.now);
         past.map(|entry| &entry.action)
             .take_while(|action| !matches!(action, Action::Heal))
             .any(|action| matches!(action, Action::Latency(..) | Action::Loss(..)))
@@ -435,20 +434,26 @@ impl Page {
 
     /// A server of the cluster, if there is a cluster.
     fn member_port(&self) -> Option<u16> {
-        let owner = self.run.scene.ruler.iter().find_map(|segment| segment.owner);
-        owner.map(|owner| self.run.picture.port(owner))
+        let owner = self.scene.ruler.iter().find_map(|segment| segment.owner);
+        owner.map(|owner| self.picture.port(owner))
     }
 
     /// The value of a directive on the selected server, or on the first that runs.
     #[must_use]
     pub fn setting(&self, name: &str) -> String {
-        let world = self.run.sim.world();
+        let world = self.sim.world();
         let value = |host| match world.directives(host) {
             Some(config) => config.value(name),
             None => world.directives_on_disk(host)?.value(name),
         };
         self.console_node().and_then(value).unwrap_or_default()
     }
+}
+
+/// The choices of a [`FormField::Machine`], each with its servers.
+#[must_use]
+pub fn pasted_machines(page: &Page) -> Vec<(String, Vec<HostIdx>)> {
+    Addresses::new(&page.run.picture, &page.pasted).machines(&page.run.picture)
 }
 
 /// The default value of a directive.
@@ -476,8 +481,8 @@ mod tests {
         page.update(Msg::Went("#/lab".into()));
         let line = "redis-cli -p 7001 config set cluster-node-timeout 1234";
         page.update(Msg::Console(ConsoleMsg::Ready(line.into())));
-        assert_eq!(page.setting("cluster-node-timeout"), "1234");
+        assert_eq!(page.run.setting("cluster-node-timeout"), "1234");
         page.update(Msg::NodeChosen(HostIdx(2)));
-        assert_eq!(page.setting("cluster-node-timeout"), "5000");
+        assert_eq!(page.run.setting("cluster-node-timeout"), "5000");
     }
 }

@@ -9,10 +9,10 @@ use std::{
     rc::Rc,
 };
 
-use slotscope_core::{sim::HostIdx, time::Instant};
+use slotscope_core::sim::HostIdx;
 use slotscope_tutorial::{
-    ActionButton, Check, CheckReport, Layer, Lesson, LinkTarget, Player, Press, ReaderClient,
-    Screen, Stop, StopContent, plain,
+    ActionButton, Check, CheckReport, Lesson, LinkTarget, Player, Press, Screen, Stop, StopContent,
+    plain,
 };
 
 use super::{
@@ -20,10 +20,7 @@ use super::{
     Tempo, TempoWhy, Typing,
 };
 use crate::{
-    scene::{
-        Staging,
-        reader_client::{self, Packet},
-    },
+    scene::reader_client::{self, Packet},
     source::{picture, sim::Sim},
 };
 
@@ -274,7 +271,7 @@ impl Page {
         let mut player = match Player::follow(&lesson, &progress.way) {
             Ok(player) => player,
             Err(error) => {
-                self.notice = Some(Notice::Core(error.to_string()));
+                self.notice = Some(Notice::error(error));
                 return Vec::new();
             }
         };
@@ -323,7 +320,7 @@ impl Page {
             player.catch_up(now);
         }
         if let Err(error) = player.press(press) {
-            self.notice = Some(Notice::Core(error.to_string()));
+            self.notice = Some(Notice::error(error));
             return Vec::new();
         }
         let stop = player.stops().len() - 1;
@@ -428,54 +425,11 @@ impl Page {
 
     /// Recomputes which layers of the stage are drawn.
     pub(super) fn dress_stage(&mut self) {
-        let is_drill = matches!(self.route, Route::Drills { .. });
-        self.staging = if is_drill { self.drills.staging() } else { self.current_staging() };
-    }
-
-    fn current_staging(&self) -> Staging {
-        if self.route.shows_all() {
-            // The Lab keeps showing versions after a lesson about them.
-            let player = self.lesson.player.as_ref().filter(|_| self.run.lab_task.is_some());
-            let mut screens = player.into_iter().flat_map(|player| &player.lesson().screens);
-            let is_shown = screens.any(|screen| screen.clock.show.contains(&Layer::Version));
-            let also = if is_shown { vec![Layer::Version] } else { Vec::new() };
-            return Staging { also, since: Instant::NEVER, ..Staging::default() };
-        }
-        let Some((player, shown)) = self.lesson.player.as_ref().zip(self.lesson.stop()) else {
-            let layers = vec![Layer::Nodes, Layer::Owners, Layer::Copies, Layer::App];
-            return Staging { layers: Some(layers), since: Instant::NEVER, ..Staging::default() };
+        self.staging = match &self.route {
+            Route::Drills { .. } => self.drills.staging(),
+            route if route.shows_all() => self.lesson.lab_staging(self.run.lab_task.is_some()),
+            _ => self.lesson.staging(&self.settings),
         };
-        // The layers of an answer would give it away, so they wait for the end of the animation.
-        // Votes and lost writes are the exception: they only show what has just happened, and would
-        // be missed otherwise.
-        let target = self.lesson.motion.as_ref().and_then(|motion| player.stops().get(motion.stop));
-        let stop = target.unwrap_or(shown);
-        let is_animating = target.is_some();
-        let reveals_answer = is_animating && matches!(stop.face, StopContent::Answered { .. });
-        let drawn = if reveals_answer { shown } else { stop };
-        let mut layers: Vec<Layer> = player.layers(drawn).into_iter().cloned().collect();
-        if reveals_answer {
-            let happens = |layer: &&Layer| matches!(layer, Layer::Ballot | Layer::Lost);
-            layers.extend(player.layers(stop).into_iter().filter(happens).cloned());
-        }
-        let asks =
-            matches!(stop.face, StopContent::Asked(_)) || player.screen(stop).quizzes.is_empty();
-        let is_apart = layers.iter().any(|layer| matches!(layer, Layer::Between(..)));
-        Staging {
-            layers: Some(layers),
-            points: if is_animating { Vec::new() } else { player.points(stop).to_vec() },
-            // A ring adds nothing when only two servers are shown.
-            ringed: asks && !is_animating && !is_apart,
-            since: stop.from,
-            // The client's slot map changes only once the reply has arrived.
-            you: self.learned(stop).or_else(|| {
-                if shown.run == stop.run { shown.you.clone() } else { stop.you.clone() }
-            }),
-            pointed: self.lesson.pointed,
-            sparse: self.settings.narrow || self.settings.on_wall(),
-            is_test: player.is_test(stop),
-            also: Vec::new(),
-        }
     }
 
     /// The request or reply of the reader's client that is being animated.
@@ -489,13 +443,6 @@ impl Page {
         let below = if self.run.details.values.is_empty() { 8.0 } else { text * 1.7 + 8.0 };
         let travels = motion.travelling()?;
         reader_client::parcel(&self.run.scene, (left, top, width), travels, below, motion.is_busy())
-    }
-
-    /// The state of the reader's client after the replies that have been animated so far.
-    fn learned(&self, stop: &Stop) -> Option<ReaderClient> {
-        let heard = self.lesson.motion.as_ref()?.heard()?;
-        let mut learned = stop.learned.iter().rev();
-        learned.find(|(asked_at, _)| *asked_at <= heard).map(|(_, you)| you.clone())
     }
 
     fn start_over(&mut self) -> Vec<Cmd> {
@@ -548,7 +495,7 @@ impl Page {
                         // The scene starts paused, as in the lesson.
                         self.play.playing = false;
                     }
-                    Some(Err(error)) => self.notice = Some(Notice::Core(error.to_string())),
+                    Some(Err(error)) => self.notice = Some(Notice::error(error)),
                     // The current run continues.
                     None => {}
                 }

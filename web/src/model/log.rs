@@ -3,10 +3,7 @@
 //! The worker reads the logs. They never leave the browser and are never stored. The model knows
 //! only the names and sizes of files.
 
-use core::fmt::Write as _;
 use std::rc::Rc;
-
-use slotscope_core::sim::What;
 
 use super::{Cmd, Notice, Page, Route, Tab};
 use crate::{
@@ -122,14 +119,14 @@ impl Page {
                 (self.play.zoom_s, self.tab) = (0, Tab::Node);
                 (self.run.situation, self.run.facts) = (Some(situation), replay.facts);
             }
-            Err(words) => self.notice = Some(Notice::Core(words)),
+            Err(error) => self.notice = Some(Notice::error(error)),
         }
         vec![Cmd::Address(Route::Lab { run: None }.fragment())]
     }
 
     /// Opens the log of the current run on the screen that explains logs.
     fn explain_own_log(&mut self) -> Vec<Cmd> {
-        let log = self.whole_log();
+        let log = self.run.whole_log();
         self.pasted_log.clear();
         let navigate = Cmd::Address(Route::Explain.fragment());
         if log.len() > FIELD_CHARS {
@@ -137,19 +134,6 @@ impl Page {
         }
         self.pasted_log.log = log.into();
         vec![navigate]
-    }
-
-    /// What all servers of this run have logged so far.
-    fn whole_log(&self) -> String {
-        let mut log = String::new();
-        for record in self.run.sim.history().until(self.run.picture.now) {
-            if let (What::Log { line, .. }, Some(host)) = (&record.what, record.host) {
-                let (s, port) = (record.at.as_millis() / 1000, self.run.picture.port(host));
-                // Writing to a string cannot fail.
-                let _infallible = writeln!(log, "{}:{:02} {port} * {line}", s / 60, s % 60);
-            }
-        }
-        log
     }
 }
 

@@ -18,6 +18,7 @@ mod iframe;
 mod lab_actions;
 mod lab_task;
 mod lesson;
+mod lesson_staging;
 mod line_history;
 mod log;
 mod main_button;
@@ -49,7 +50,9 @@ pub use iframe::{
     Direction, DrillScreenState, FrameEvent, FrameMode, FrameRequest, FrameState, LessonQuestion,
     LessonScreenState, LineCost,
 };
-pub use lab_actions::{Form, FormField, FormKind, Group, SETTINGS, is_stranger, usual};
+pub use lab_actions::{
+    Form, FormField, FormKind, Group, SETTINGS, is_stranger, pasted_machines, usual,
+};
 pub use lab_task::LabTask;
 pub use lesson::{LessonState, STORY};
 pub use line_history::{HistoryCursor, Recall};
@@ -76,10 +79,7 @@ use slotscope_tutorial::{About, Entry, Highlight, Layer, Situation, versions::Lo
 
 use crate::{
     scene::Staging,
-    source::{
-        history::Mark,
-        sim::{Sim, lab_plan},
-    },
+    source::sim::{Sim, StartError, lab_plan},
 };
 
 /// A tab of the inspector.
@@ -213,7 +213,7 @@ pub struct Page {
     pub run: Run,
     /// The clock.
     pub play: Playback,
-    /// Which parts of the world are drawn.
+    /// The layers and highlights of the stage.
     pub staging: Staging,
     /// The open tab of the inspector.
     pub tab: Tab,
@@ -252,7 +252,7 @@ impl Page {
     ///
     /// # Errors
     /// The simulation could not start.
-    pub fn new(settings: Settings, seed: u64) -> Result<Self, String> {
+    pub fn new(settings: Settings, seed: u64) -> Result<Self, StartError> {
         let plan = versions::for_reader(lab_plan(seed), settings.servers);
         let mut page = Self {
             settings,
@@ -340,22 +340,6 @@ impl Page {
         self.run.now()
     }
 
-    /// The time of the run that is shown for comparison.
-    #[must_use]
-    pub fn there(&self) -> Instant {
-        self.run.there()
-    }
-
-    /// The most important timeline mark at the current time.
-    #[must_use]
-    pub fn mark_here(&self) -> Option<Mark> {
-        let marks = self.run.sim.history().marks();
-        let now = self.now();
-        let first = marks.partition_point(|m| m.at < now);
-        let last = marks.partition_point(|m| m.at <= now);
-        marks[first..last].iter().max_by_key(|m| m.kind.weight()).copied()
-    }
-
     /// Replaces the run on the stage, and drops its branches.
     pub fn show(&mut self, sim: Sim) {
         self.run = Run::new(sim);
@@ -391,7 +375,7 @@ impl Page {
 }
 
 /// Starts a run and skips its first seconds, during which a new cluster does not serve clients yet.
-fn opened(plan: Plan) -> Result<Sim, String> {
+fn opened(plan: Plan) -> Result<Sim, StartError> {
     // A pasted cluster may be in the middle of a failover, which must not be skipped.
     let is_failed_master = |node: &NodePlan| {
         !node.slots.is_empty() && matches!(&node.runs, Runs::Known(known) if known.is_down())

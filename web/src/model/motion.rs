@@ -334,8 +334,8 @@ mod tests {
         let mut page = at_lesson("09", None);
         page.settings.still = true;
         let button = || Press::Deed(0, Vec::new());
-        for request in [button(), button(), Press::On, Press::Answer(0), Press::On] {
-            press(&mut page, request);
+        for input in [button(), button(), Press::On, Press::Answer(0), Press::On] {
+            press(&mut page, input);
         }
         page.settings.still = false;
         assert_eq!(screen(&page), "votes");

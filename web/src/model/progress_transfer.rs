@@ -10,7 +10,7 @@
 use crc::{CRC_32_ISO_HDLC, Crc, NoTable};
 use slotscope_tutorial::{ScreenPresses, drill::Verdict};
 
-use super::{Cmd, DRILLS_KEY, LessonState, Notice, Page, Progress, Route, share::LINK_MAX};
+use super::{Cmd, DRILLS_KEY, Notice, Progress, share::LINK_MAX};
 use crate::source::base64;
 
 /// The prefix of a fragment that carries progress.
@@ -57,18 +57,6 @@ impl ProgressTransfer {
                 (Notice::Luggage("luggage-saved"), vec![save])
             }
         }
-    }
-}
-
-impl Page {
-    /// Imports progress, and shows the course map.
-    pub(super) fn unpack(&mut self, encoded: &str) -> Vec<Cmd> {
-        // An open lesson would overwrite the import with its older progress.
-        self.lesson = LessonState::default();
-        let unpack = Cmd::Carry(ProgressTransfer::Unpack(encoded.into()));
-        let mut cmds = vec![unpack, Cmd::Readdress(Route::Map.fragment())];
-        cmds.extend(self.went(Route::Map));
-        cmds
     }
 }
 
@@ -127,7 +115,9 @@ fn import(encoded: &str, storage: Storage<'_>) -> Option<Vec<Cmd>> {
 /// Keeps all passed checks, the further position with the local presses, and the hints of the
 /// better result.
 fn merge_lesson(mut local: Progress, imported: Progress) -> Progress {
-    let rank = |one: &Progress| (one.passed, one.passed && one.hints.is_empty(), one.way.len());
+    let rank = |progress: &Progress| {
+        (progress.passed, progress.passed && progress.hints.is_empty(), progress.way.len())
+    };
     if rank(&imported) > rank(&local) {
         (local.passed, local.hints) = (imported.passed, imported.hints);
     }

@@ -1,9 +1,11 @@
 //! The screens of the page, and their URL fragments.
 //!
-//! What is so of each screen stands in one table, `PLACES`. A new screen is a variant of [`Route`], a row,
-//! its line in `Route::parts`, and its view in `view/shell.rs`.
+//! This is the only file of the model that a new screen has to change: see "Adding a screen" in
+//! `docs/architecture.md`.
 
-use super::{Cmd, STORY};
+use super::{
+    Cmd, LessonState, Notice, Page, Playback, ProgressTransfer, STORY, Tool, progress_transfer,
+};
 use crate::i18n::Lang;
 
 /// A screen.
@@ -50,19 +52,19 @@ pub enum Route {
     },
 }
 
-/// What is so of one kind of screen. Its address is `#/path`, `#/path/name` or either with `?asks=value`.
+/// Describes one kind of screen. Its fragment is `#/path`, `#/path/name` or either with `?param=value`.
 #[derive(Debug)]
 struct RouteInfo {
     /// The stable name that tests and style sheets use.
     id: &'static str,
-    /// The first part of its address.
+    /// The first segment of the path.
     path: &'static str,
-    /// What its address may say behind `?`.
-    asks: &'static str,
-    /// The screen of this name and value, if that is one of this kind.
-    open: fn(Option<&str>, Option<String>) -> Option<Route>,
-    /// What has to be fetched for the screen of this name, and again in another language.
-    needs: fn(Option<&str>, Lang) -> Option<Cmd>,
+    /// The name of its query parameter.
+    param: &'static str,
+    /// Builds the route from the name and the value; `None` if they do not fit this screen.
+    parse: fn(Option<&str>, Option<String>) -> Option<Route>,
+    /// The command that loads the screen's data, on entry and when the language changes.
+    load: fn(Option<&str>, Lang) -> Option<Cmd>,
     /// What is on its stage.
     stage: Stage,
 }
@@ -70,98 +72,98 @@ struct RouteInfo {
 /// What a screen shows of a cluster.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Stage {
-    /// It has no stage.
+    /// No stage: the screen is a document that scrolls.
     None,
-    /// What a lesson has reached.
-    Told,
-    /// All that a cluster has.
-    Whole,
+    /// The layers that a lesson has introduced.
+    Lesson,
+    /// All layers.
+    Full,
 }
 
 const START: RouteInfo = RouteInfo {
     id: "start",
     path: "",
-    asks: "",
-    open: |_, _| Some(Route::Start),
-    needs: |_, lang| Some(Cmd::Fetch { id: STORY.into(), lang }),
-    stage: Stage::Told,
+    param: "",
+    parse: |_, _| Some(Route::Start),
+    load: |_, lang| Some(Cmd::Fetch { id: STORY.into(), lang }),
+    stage: Stage::Lesson,
 };
 const MAP: RouteInfo = RouteInfo {
     id: "map",
     path: "learn",
-    asks: "",
-    open: |name, _| name.is_none().then_some(Route::Map),
-    needs: |_, lang| Some(Cmd::FetchMap(lang)),
+    param: "",
+    parse: |name, _| name.is_none().then_some(Route::Map),
+    load: |_, lang| Some(Cmd::FetchMap(lang)),
     stage: Stage::None,
 };
 const LESSON: RouteInfo = RouteInfo {
     id: "lesson",
     path: "learn",
-    asks: "at",
-    open: |name, at| {
+    param: "at",
+    parse: |name, at| {
         // A lesson's folder names it, too: `09-failover`.
         let id = name?.split('-').next()?;
         let is_number = id.len() == 2 && id.bytes().all(|b| b.is_ascii_digit());
         is_number.then(|| Route::Lesson { id: id.into(), at })
     },
-    needs: |id, lang| Some(Cmd::Fetch { id: id?.into(), lang }),
-    stage: Stage::Told,
+    load: |id, lang| Some(Cmd::Fetch { id: id?.into(), lang }),
+    stage: Stage::Lesson,
 };
 const SITUATIONS: RouteInfo = RouteInfo {
     id: "situations",
     path: "situations",
-    asks: "",
-    open: |id, _| {
+    param: "",
+    parse: |id, _| {
         let fits = |c: char| c.is_ascii_alphanumeric() || c == '-';
         Some(Route::Situations { id: id.filter(|id| id.chars().all(fits)).map(Into::into) })
     },
-    needs: |_, lang| Some(Cmd::FetchSituations(lang)),
+    load: |_, lang| Some(Cmd::FetchSituations(lang)),
     stage: Stage::None,
 };
 const LAB: RouteInfo = RouteInfo {
     id: "lab",
     path: "lab",
-    asks: "run",
-    open: |name, run| name.is_none().then_some(Route::Lab { run }),
-    needs: |_, _| None,
-    stage: Stage::Whole,
+    param: "run",
+    parse: |name, run| name.is_none().then_some(Route::Lab { run }),
+    load: |_, _| None,
+    stage: Stage::Full,
 };
 const EXPLAIN: RouteInfo = RouteInfo {
     id: "explain",
     path: "explain",
-    asks: "",
-    open: |name, _| name.is_none().then_some(Route::Explain),
-    needs: |_, lang| Some(Cmd::Explain(lang)),
+    param: "",
+    parse: |name, _| name.is_none().then_some(Route::Explain),
+    load: |_, lang| Some(Cmd::Explain(lang)),
     stage: Stage::None,
 };
 const REPAIRS: RouteInfo = RouteInfo {
     id: "repairs",
     path: "repairs",
-    asks: "",
-    open: |id, _| Some(Route::Repairs { id: id.map(Into::into) }),
-    needs: |_, _| None,
+    param: "",
+    parse: |id, _| Some(Route::Repairs { id: id.map(Into::into) }),
+    load: |_, _| None,
     stage: Stage::None,
 };
 const ATTACH: RouteInfo = RouteInfo {
     id: "attach",
     path: "attach",
-    asks: "",
-    open: |name, _| name.is_none().then_some(Route::Attach),
-    needs: |_, _| None,
-    stage: Stage::Whole,
+    param: "",
+    parse: |name, _| name.is_none().then_some(Route::Attach),
+    load: |_, _| None,
+    stage: Stage::Full,
 };
 const DRILLS: RouteInfo = RouteInfo {
     id: "drills",
     path: "drills",
-    asks: "run",
-    open: |id, run| Some(Route::Drills { id: id.map(Into::into), run }),
-    needs: |_, _| None,
-    stage: Stage::Whole,
+    param: "run",
+    parse: |id, run| Some(Route::Drills { id: id.map(Into::into), run }),
+    load: |_, _| None,
+    stage: Stage::Full,
 };
 
 /// Every kind of screen.
-const PLACES: [&RouteInfo; 9] =
-    [&START, &MAP, &LESSON, &SITUATIONS, &LAB, &EXPLAIN, &REPAIRS, &ATTACH, &DRILLS];
+const ROUTES: &[&RouteInfo] =
+    &[&START, &MAP, &LESSON, &SITUATIONS, &LAB, &EXPLAIN, &REPAIRS, &ATTACH, &DRILLS];
 
 impl Route {
     /// Parses a fragment. An unknown one leads to the start.
@@ -171,38 +173,44 @@ impl Route {
         let (path, query) = path.split_once('?').unwrap_or((path, ""));
         let mut parts = path.split('/').filter(|p| !p.is_empty());
         let (path, name) = (parts.next().unwrap_or_default(), parts.next());
-        let open =
-            |place: &RouteInfo| (place.open)(name, Query(query).value(place.asks).map(Into::into));
-        PLACES.into_iter().filter(|place| place.path == path).find_map(open).unwrap_or_default()
+        let parse =
+            |info: &RouteInfo| (info.parse)(name, Query(query).value(info.param).map(Into::into));
+        ROUTES.iter().copied().filter(|info| info.path == path).find_map(parse).unwrap_or_default()
     }
 
     /// The fragment of a screen.
     #[must_use]
     pub fn fragment(&self) -> String {
-        let (place, name, value) = self.parts();
-        let mut fragment = format!("#/{}", place.path);
+        let (info, name, value) = self.parts();
+        let mut fragment = format!("#/{}", info.path);
         fragment.extend(name.into_iter().flat_map(|name| ["/", name]));
-        fragment.extend(value.into_iter().flat_map(|value| ["?", place.asks, "=", value]));
+        fragment.extend(value.into_iter().flat_map(|value| ["?", info.param, "=", value]));
         fragment
     }
 
-    /// What has to be fetched to show it in this language.
+    /// The command that loads the screen's data in this language.
     #[must_use]
-    pub fn needs(&self, lang: Lang) -> Option<Cmd> {
-        let (place, name, _) = self.parts();
-        (place.needs)(name.map(String::as_str), lang)
+    pub fn load(&self, lang: Lang) -> Option<Cmd> {
+        let (info, name, _) = self.parts();
+        (info.load)(name.map(String::as_str), lang)
     }
 
     /// Whether the stage shows every layer, rather than those that a lesson has introduced.
     #[must_use]
     pub const fn shows_all(&self) -> bool {
-        matches!(self.parts().0.stage, Stage::Whole)
+        matches!(self.parts().0.stage, Stage::Full)
+    }
+
+    /// Whether the screen is a scrolling document without a stage.
+    #[must_use]
+    pub const fn is_document(&self) -> bool {
+        matches!(self.parts().0.stage, Stage::None)
     }
 
     /// Whether a lesson or the start story controls the stage.
     #[must_use]
     pub const fn is_told(&self) -> bool {
-        matches!(self.parts().0.stage, Stage::Told)
+        matches!(self.parts().0.stage, Stage::Lesson)
     }
 
     /// The stable name that tests and style sheets use.
@@ -224,6 +232,83 @@ impl Route {
             Self::Attach => (&ATTACH, None, None),
             Self::Drills { id, run } => (&DRILLS, id.as_ref(), run.as_ref()),
         }
+    }
+}
+
+impl Page {
+    pub(super) fn open_address(&mut self, fragment: &str) -> Vec<Cmd> {
+        if let Some(encoded) = fragment.strip_prefix(progress_transfer::LINK) {
+            return self.unpack(encoded);
+        }
+        self.went(match Route::of_fragment(fragment) {
+            // An embedded page skips the start story.
+            Route::Start if self.settings.excerpt => Route::Lab { run: None },
+            route => route,
+        })
+    }
+
+    pub(super) fn went(&mut self, route: Route) -> Vec<Cmd> {
+        if self.route.is_told() {
+            self.run.known = self.run.sim.world().journal().len();
+        }
+        if route == Route::Attach || self.route == Route::Attach {
+            // The selection refers to a node of another cluster.
+            (self.run.selected, self.run.eyes, self.run.tool) = (None, None, Tool::None);
+        }
+        if matches!(self.route, Route::Drills { .. }) {
+            self.play = Playback { clock_us: self.play.clock_us, ..Playback::default() };
+        }
+        self.drills.on_navigate(&route);
+        self.lesson.typing.leave();
+        self.route = route.clone();
+        let mut cmds = Vec::from_iter(route.load(self.settings.lang));
+        match route {
+            Route::Start => {
+                // The start story restarts on every visit.
+                self.lesson = LessonState::default();
+                self.play.playing = true;
+            }
+            Route::Map | Route::Situations { .. } => {}
+            // Nobody sees the stage, and a long log is not drawn ten times a second.
+            Route::Explain | Route::Repairs { .. } => self.play.playing = false,
+            Route::Drills { .. } => (self.play.playing, self.lesson.motion) = (false, None),
+            Route::Attach => {
+                self.play.playing = false;
+                cmds.extend(self.attached.listen());
+            }
+            Route::Lab { run: None } => {
+                // The run on the stage continues, whichever screen it came from.
+                if core::mem::take(&mut self.run.is_from_drill) {
+                    self.notice = Some(Notice::FromDrill);
+                }
+                self.lesson.motion = None;
+                self.run.eyes = None;
+                // A situation stays paused, so that its description can be read first.
+                self.play.playing = self.run.situation.is_none() && !self.settings.on_wall();
+            }
+            Route::Lab { run: Some(run) } => self.open_link(&run),
+            Route::Lesson { id, at } => {
+                if self.lesson.player.as_ref().is_some_and(|player| player.lesson().id == id) {
+                    self.stand();
+                    return at.map_or_else(Vec::new, |at| self.led(&at));
+                }
+                self.lesson = LessonState::default();
+                self.play.playing = false;
+            }
+        }
+        self.dress_stage();
+        self.look();
+        cmds
+    }
+
+    /// Imports progress, and shows the course map.
+    pub(super) fn unpack(&mut self, encoded: &str) -> Vec<Cmd> {
+        // An open lesson would overwrite the import with its older progress.
+        self.lesson = LessonState::default();
+        let unpack = Cmd::Carry(ProgressTransfer::Unpack(encoded.into()));
+        let mut cmds = vec![unpack, Cmd::Readdress(Route::Map.fragment())];
+        cmds.extend(self.went(Route::Map));
+        cmds
     }
 }
 
@@ -273,13 +358,13 @@ mod tests {
         }
     }
 
-    /// A row that leads to a screen of another kind, or that an earlier one hides, would be found by a reader.
+    /// No row may parse to another kind of screen, or be shadowed by an earlier row.
     #[test]
     fn each_row_is_reached_by_its_address() {
-        for place in PLACES {
+        for info in ROUTES {
             let reached =
-                ["", "/09"].map(|name| Route::of_fragment(&format!("#/{}{name}", place.path)));
-            assert!(reached.iter().any(|route| route.id() == place.id), "{}", place.id);
+                ["", "/09"].map(|name| Route::of_fragment(&format!("#/{}{name}", info.path)));
+            assert!(reached.iter().any(|route| route.id() == info.id), "{}", info.id);
         }
     }
 

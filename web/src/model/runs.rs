@@ -3,7 +3,7 @@
 
 use slotscope_core::{
     config::Version,
-    sim::{Plan, Runs},
+    sim::{Change, Counterfactual, Plan, Runs},
     time::Instant,
 };
 use slotscope_tutorial::Situation;
@@ -33,13 +33,27 @@ impl Page {
         let seen = run.seen;
         match Run::unpacked(run) {
             Ok(run) => self.run = run,
-            Err(words) => return self.notice = Some(Notice::Core(words)),
+            Err(error) => return self.notice = Some(Notice::error(error)),
         }
         self.play.playing = false;
         self.jumped();
         if self.notice.is_none() && seen.is_some_and(|seen| seen != link::seen(&self.run.picture)) {
             self.notice = Some(Notice::LinkDiffers);
         }
+    }
+
+    /// Opens the run that was found, at the moment of the other decision.
+    pub(super) fn turn(&mut self) {
+        let Some(Counterfactual { change, at, seq }) = self.run.turning.found().cloned() else {
+            return;
+        };
+        if change != Change::Wait {
+            self.compare(None);
+            self.run.leave_card();
+            self.run.branches.change(&mut self.run.sim, &change);
+        }
+        self.stop_at(at);
+        self.run.asked = Some(WhyQuestion::Record(seq));
     }
 
     pub(super) fn restart(&mut self) {
@@ -64,7 +78,7 @@ impl Page {
                 self.change(sim);
                 self.play.playing = !self.settings.on_wall();
             }
-            Err(words) => self.notice = Some(Notice::Core(words)),
+            Err(error) => self.notice = Some(Notice::error(error)),
         }
     }
 
@@ -125,8 +139,8 @@ impl Page {
         plan.config.push(("slotscope-break".into(), guard.into()));
         match Sim::open(plan, world.journal(), now) {
             Ok(sim) => Some(self.run.branches.add(sim, Instant::ZERO, now)),
-            Err(words) => {
-                self.notice = Some(Notice::Core(words));
+            Err(error) => {
+                self.notice = Some(Notice::error(error));
                 None
             }
         }
@@ -164,7 +178,7 @@ impl Page {
                     self.stand_as(self.run.like(), other);
                 }
             }
-            Err(words) => self.notice = Some(Notice::Core(words)),
+            Err(error) => self.notice = Some(Notice::error(error)),
         }
         vec![Cmd::Address(Route::Lab { run: None }.fragment())]
     }

@@ -2,6 +2,7 @@
 
 use slotscope_core::config::Version;
 
+use super::Cmd;
 use crate::{
     i18n::Lang,
     scene::{
@@ -59,6 +60,15 @@ pub struct Settings {
 }
 
 impl Settings {
+    /// Switches the theme, and returns the command that stores it.
+    pub(super) fn toggle_theme(&mut self) -> Cmd {
+        self.theme = match self.theme {
+            Theme::Light => Theme::Dark,
+            Theme::Dark => Theme::Light,
+        };
+        Cmd::Remember("theme".into(), self.theme.id().into())
+    }
+
     /// Whether projector mode is in effect. It is not on a phone, where the text would cover the
     /// servers.
     #[must_use]

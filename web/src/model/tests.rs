@@ -390,7 +390,7 @@ fn a_clicker_shows_a_failover() {
         page.update(Msg::Clock(ClockMsg::On));
         play(&mut page, 20);
         assert!(!page.play.playing, "it stands until it was read");
-        events.push(page.mark_here().unwrap().kind.id());
+        events.push(page.run.mark_here().unwrap().kind.id());
     }
     assert_eq!(events, ["client", "pfail", "fail", "election", "elected", "serving"]);
     let (served, at) = (page.run.scene.served, page.now());

@@ -59,7 +59,7 @@ impl Typing {
         self.prompt
             .as_ref()
             .filter(|(bench, _)| *bench == player.bench())
-            .map(|(_, it)| it.as_str())
+            .map(|(_, prompt)| prompt.as_str())
     }
 
     /// The output of the line that led to this stop.
@@ -93,7 +93,8 @@ impl Page {
         // Typing skips a running animation.
         self.arrive();
         let (now, looks_back) = (self.run.sim.now(), self.lesson.looks_back());
-        let player = self.lesson.player.as_mut().filter(|it| it.takes_lines() && !looks_back)?;
+        let player =
+            self.lesson.player.as_mut().filter(|player| player.takes_lines() && !looks_back)?;
         let typing = &mut self.lesson.typing;
         let prompt = typing.prompt(player);
         // An empty line or Ctrl-C means nothing at the shell's own prompt.

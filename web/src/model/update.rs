@@ -2,17 +2,17 @@
 
 use slotscope_core::{
     explain::Why,
-    sim::{Action, ClientEvent, HostIdx, Terminal, What},
+    sim::{Action, HostIdx, Terminal, What},
     time::Instant,
 };
 
 use slotscope_tutorial::Layer;
 
 use super::{
-    ClockMsg, Cmd, LessonMsg, Msg, Notice, Overlay, Page, Playback, Route, Settings, ShareScope,
-    Tab, Theme, Tool, WhyQuestion, playback, progress_transfer,
+    ClockMsg, Cmd, ConsoleMsg, LessonMsg, Msg, Notice, Overlay, Page, Route, ShareScope, Tab,
+    Theme, Tool, WhyQuestion, console::ConsoleEvent, playback,
 };
-use crate::{i18n::Lang, scene::id_of, source::ledger};
+use crate::{i18n::Lang, source::ledger};
 
 /// The interval at which the panels are refreshed during playback.
 pub const REFRESH_INTERVAL_MS: f64 = 100.0;
@@ -75,7 +75,9 @@ impl Page {
         // Messages that arrived before a lesson's animation began are not shown again.
         let began = self.lesson.motion.as_ref().map(|motion| motion.from);
         self.run.take_off(&self.staging, screen_ms, speed, began);
-        self.knock(screen_ms);
+        if self.lesson.motion.is_some() && self.staging.shows(&Layer::Ports) {
+            self.run.knock(screen_ms);
+        }
         if let Some(other) = self.run.bring_along() {
             other.air.settle(screen_ms);
             other.take_off(&self.staging, screen_ms, speed, None);
@@ -117,29 +119,13 @@ impl Page {
         }
     }
 
-    /// In a lesson about ports, animates the attempts to connect to a blocked port.
-    fn knock(&mut self, screen_ms: f64) {
-        if self.lesson.motion.is_none() || !self.staging.shows(&Layer::Ports) {
-            return;
-        }
-        let side = |host: HostIdx| self.run.scene.sides.get(usize::from(host.0));
-        for from in self.run.picture.each() {
-            let peers = self.run.picture.view(from).into_iter().flat_map(|view| &view.peers);
-            for peer in peers.filter(|peer| peer.handshake && !peer.linked) {
-                let to = peer.addr.and_then(|addr| self.run.picture.by_port(addr.port));
-                if let Some(to) = to.filter(|to| side(*to) != side(from)) {
-                    self.run.air.knock(from, to, screen_ms);
-                }
-            }
-        }
-    }
-
     /// Handles a message, and returns its side effects.
     pub fn update(&mut self, msg: Msg) -> Vec<Cmd> {
         let cmds = self.take_in(msg);
         self.keep_twin();
-        self.start_counterfactual();
-        self.start_counterfactual_when();
+        let card = self.run.asked.filter(|_| self.tab == Tab::Why);
+        self.run.update_counterfactual(card, self.play.playing);
+        self.run.update_forecast(card);
         self.look_ahead();
         cmds
     }
@@ -159,7 +145,10 @@ impl Page {
                 return vec![Cmd::Focus(self.run.picture.port(host))];
             }
             Msg::LetGo => self.let_go(),
-            Msg::EyesTurned { god } => self.turn_eyes(god),
+            Msg::EyesTurned { god } => {
+                self.run.turn_eyes(god);
+                self.look();
+            }
             Msg::EyesChosen(port) => {
                 self.run.eyes = port.and_then(|port| self.run.picture.by_port(port));
                 self.look();
@@ -172,12 +161,15 @@ impl Page {
                 }
             }
             Msg::Asked(host, why) => self.ask(host, why),
-            Msg::WhyPressed => self.why_pressed(),
+            Msg::WhyPressed => {
+                self.tab = Tab::Why;
+                self.run.ask_about_selection();
+            }
             Msg::Turned => self.turn(),
             Msg::LogFiltered(host) => self.run.log_of = host,
             Msg::TabChosen(tab) => self.tab = tab,
             Msg::LangChosen(lang) => return self.lang_chosen(lang),
-            Msg::ThemeFlipped => return self.theme_flipped(),
+            Msg::ThemeFlipped => return vec![self.settings.toggle_theme()],
             Msg::ProfileFlipped => self.profile_flipped(),
             Msg::LanesFlipped => self.settings.lanes ^= true,
             Msg::GroupChosen(group) => {
@@ -222,10 +214,31 @@ impl Page {
                 self.look();
             }
             Msg::Clock(msg) => self.clock(msg),
-            Msg::Console(msg) => return self.console(msg),
+            Msg::Console(msg) => return self.update_console(msg),
             Msg::Lesson(msg) => return self.in_lesson(msg),
             Msg::Typing(msg) => return self.in_terminal(msg),
         }
+        Vec::new()
+    }
+
+    fn update_console(&mut self, msg: ConsoleMsg) -> Vec<Cmd> {
+        let Some(event) = self.console.update(msg, &mut self.run, &self.pasted) else {
+            return Vec::new();
+        };
+        match event {
+            ConsoleEvent::Opened => {
+                self.tab = Tab::Console;
+                return vec![Cmd::FocusConsole];
+            }
+            ConsoleEvent::Edited => return vec![Cmd::FocusConsole],
+            ConsoleEvent::Interrupted => {}
+            ConsoleEvent::Answered => self.play.playing = true,
+            ConsoleEvent::Executed { needs_time } => {
+                self.tab = Tab::Console;
+                self.play.playing |= needs_time;
+            }
+        }
+        self.look();
         Vec::new()
     }
 
@@ -266,7 +279,7 @@ impl Page {
             }
             ClockMsg::Next => {
                 self.play.playing = false;
-                if self.next_in_both() {
+                if self.run.next_in_both() {
                     self.stand_at_mark();
                 } else {
                     self.notice = Some(Notice::Quiet);
@@ -297,30 +310,10 @@ impl Page {
             }
         }
         if self.play.playing && self.play.until.is_none() {
-            self.play.until = self.last_line();
+            self.play.until = self.run.last_line();
         }
         self.play.tempo =
             playback::tempo(self.play.speed, &self.run.sim, &self.run.picture, &self.run.scene);
-    }
-
-    /// Seeks to the next notable event in either of the two compared runs. Returns false if there
-    /// is none.
-    fn next_in_both(&mut self) -> bool {
-        let now = self.run.sim.now();
-        let found = self.run.sim.next_interesting().then(|| self.run.sim.now());
-        let beside = self.run.beside.as_mut().filter(|beside| beside.later_us == 0);
-        let other = beside.map(|beside| &mut beside.run.sim);
-        let other = other.and_then(|sim| sim.next_interesting().then(|| sim.now()));
-        let first = found.into_iter().chain(other).min();
-        self.run.sim.seek(first.unwrap_or(now));
-        first.is_some()
-    }
-
-    /// The end of a situation that compares two runs, if it lies ahead. Playback pauses there.
-    fn last_line(&self) -> Option<Instant> {
-        let situation = self.run.situation.as_ref();
-        let situation = situation.filter(|one| one.rule.is_some() || one.beside.is_some())?;
-        (self.run.beside.is_some() && self.run.sim.now() < situation.ends).then_some(situation.ends)
     }
 
     pub(super) fn stop_at(&mut self, at: Instant) {
@@ -333,103 +326,17 @@ impl Page {
     /// The Why card opens by itself when the clock stops at an interesting moment.
     fn stand_at_mark(&mut self) {
         self.jumped();
-        if let Some(mark) = self.mark_here() {
+        if let Some(mark) = self.run.mark_here() {
             self.open_card(mark.seq);
         }
     }
 
-    /// The card for a record. A lost write gets a card that stays valid in other branches.
-    fn card_of(&self, seq: u64) -> WhyQuestion {
-        match self.run.sim.history().item(seq).map(|record| &record.what) {
-            Some(What::Client { client, event: ClientEvent::LostWrite { write, .. } }) => {
-                WhyQuestion::Loss(*client, *write)
-            }
-            _ => WhyQuestion::Record(seq),
-        }
-    }
-
     fn open_card(&mut self, seq: u64) {
-        self.run.asked = Some(self.card_of(seq));
+        self.run.asked = Some(self.run.card_of(seq));
         // Do not leave a tab that the reader has chosen.
         if self.tab == Tab::Node {
             self.tab = Tab::Why;
         }
-    }
-
-    fn open_address(&mut self, fragment: &str) -> Vec<Cmd> {
-        if let Some(encoded) = fragment.strip_prefix(progress_transfer::LINK) {
-            return self.unpack(encoded);
-        }
-        self.went(match Route::of_fragment(fragment) {
-            // An embedded page skips the start story.
-            Route::Start if self.settings.excerpt => Route::Lab { run: None },
-            route => route,
-        })
-    }
-
-    pub(super) fn went(&mut self, route: Route) -> Vec<Cmd> {
-        if self.route.is_told() {
-            self.run.known = self.run.sim.world().journal().len();
-        }
-        if route == Route::Attach || self.route == Route::Attach {
-            // The selection refers to a node of another cluster.
-            (self.run.selected, self.run.eyes, self.run.tool) = (None, None, Tool::None);
-        }
-        if matches!(self.route, Route::Drills { .. }) {
-            self.play = Playback { clock_us: self.play.clock_us, ..Playback::default() };
-        }
-        self.drills.on_navigate(&route);
-        self.lesson.typing.leave();
-        self.route = route.clone();
-        let mut cmds = Vec::from_iter(route.needs(self.settings.lang));
-        match route {
-            Route::Start => {
-                // The start story restarts on every visit.
-                self.lesson = super::LessonState::default();
-                self.play.playing = true;
-            }
-            Route::Map | Route::Situations { .. } => {}
-            // Nobody sees the stage, and a long log is not drawn ten times a second.
-            Route::Explain | Route::Repairs { .. } => self.play.playing = false,
-            Route::Drills { .. } => (self.play.playing, self.lesson.motion) = (false, None),
-            Route::Attach => {
-                self.play.playing = false;
-                cmds.extend(self.attached.listen());
-            }
-            Route::Lab { run: None } => {
-                // The run on the stage continues, whichever screen it came from.
-                if core::mem::take(&mut self.run.is_from_drill) {
-                    self.notice = Some(Notice::FromDrill);
-                }
-                self.lesson.motion = None;
-                self.run.eyes = None;
-                // A situation stays paused, so that its description can be read first.
-                self.play.playing = self.run.situation.is_none() && !self.settings.on_wall();
-            }
-            Route::Lab { run: Some(run) } => self.open_link(&run),
-            Route::Lesson { id, at } => {
-                if self.lesson.player.as_ref().is_some_and(|player| player.lesson().id == id) {
-                    self.stand();
-                    return at.map_or_else(Vec::new, |at| self.led(&at));
-                }
-                self.lesson = super::LessonState::default();
-                self.play.playing = false;
-            }
-        }
-        self.dress_stage();
-        self.look();
-        cmds
-    }
-
-    fn turn_eyes(&mut self, reset: bool) {
-        let running: Vec<HostIdx> =
-            self.run.picture.each().filter(|h| self.run.picture.view(*h).is_some()).collect();
-        self.run.eyes = match (reset, self.run.eyes) {
-            (true, _) => None,
-            (false, None) => running.first().copied(),
-            (false, Some(now)) => running.iter().copied().find(|h| *h > now),
-        };
-        self.look();
     }
 
     fn ask_loss(&mut self, app: u16, write: u64) {
@@ -451,34 +358,6 @@ impl Page {
         self.tab = Tab::Why;
     }
 
-    /// Explains the selected node's last decision, or on a second press its current state.
-    fn why_pressed(&mut self) {
-        self.tab = Tab::Why;
-        let Some(host) = self.run.selected else {
-            self.run.asked = self.mark_here().map(|m| self.card_of(m.seq)).or(self.run.asked);
-            return;
-        };
-        let now = self.run.picture.now;
-        let past = self.run.sim.history().marks();
-        let upto = past.partition_point(|m| m.at <= now);
-        let last = past[..upto].iter().rev().find(|m| m.host == Some(host));
-        let record = last.map(|m| self.card_of(m.seq));
-        if record.is_some() && self.run.asked != record {
-            self.run.asked = record;
-            return;
-        }
-        let replica = self.run.scene.node(host).is_some_and(|n| n.master.is_some());
-        if self.run.picture.view(host).is_some() {
-            let why = if replica { Why::NotElected } else { Why::Serving };
-            self.run.asked = Some(WhyQuestion::Question(host, why));
-        } else if let (Some(id), Some(observer)) = (
-            id_of(&self.run.picture, host),
-            self.run.picture.each().find(|h| self.run.picture.view(*h).is_some()),
-        ) {
-            self.run.asked = Some(WhyQuestion::Question(observer, Why::NotFailed(id)));
-        }
-    }
-
     fn lang_chosen(&mut self, lang: Lang) -> Vec<Cmd> {
         self.settings.lang = lang;
         let store = Cmd::Remember("lang".into(), lang.id().into());
@@ -486,16 +365,7 @@ impl Page {
             // The loaded lesson is in the old language.
             self.lesson = super::LessonState::default();
         }
-        core::iter::once(store).chain(self.route.needs(lang)).collect()
-    }
-
-    fn theme_flipped(&mut self) -> Vec<Cmd> {
-        let Settings { theme, .. } = &mut self.settings;
-        *theme = match theme {
-            Theme::Light => Theme::Dark,
-            Theme::Dark => Theme::Light,
-        };
-        vec![Cmd::Remember("theme".into(), theme.id().into())]
+        core::iter::once(store).chain(self.route.load(lang)).collect()
     }
 
     fn profile_flipped(&mut self) {
@@ -507,11 +377,5 @@ impl Page {
         }
         self.dress_stage();
         self.look();
-    }
-
-    /// The node that the number key `n + 1` selects.
-    #[must_use]
-    pub fn nth(&self, n: usize) -> Option<HostIdx> {
-        self.run.picture.here().nth(n)
     }
 }

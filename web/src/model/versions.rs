@@ -64,8 +64,8 @@ impl Page {
     pub(super) fn stand_as(&mut self, own: Version, other: Option<Version>) {
         let result = self.run.become_like(own);
         let result = result.and_then(|()| other.map_or(Ok(()), |other| self.run.pair_with(other)));
-        if let Err(words) = result {
-            self.notice = Some(Notice::Core(words));
+        if let Err(error) = result {
+            self.notice = Some(Notice::error(error));
         }
         if self.tab == Tab::Why {
             self.tab = Tab::Node;

@@ -23,7 +23,7 @@ pub async fn attached(since: u64) -> Option<Report> {
         through: string(&json, "through"),
         state: string(&json, "state"),
         status: array(&json, "status")
-            .map(|it| (string(&it, "lang"), string(&it, "text")))
+            .map(|entry| (string(&entry, "lang"), string(&entry, "text")))
             .collect(),
         nodes: array(&json, "nodes").map(|node| parse_node(&node)).collect(),
         news: array(&json, "news").map(|event| parse_event(&event)).collect(),

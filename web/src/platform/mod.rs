@@ -172,7 +172,7 @@ pub fn remember(key: &str, value: &str) -> bool {
 pub fn copy(text: &str, on_denied: impl FnOnce() + 'static) {
     let clipboard = window().map(|window| window.navigator().clipboard());
     // Only secure contexts have a clipboard, and plain HTTP from another host is not one.
-    let Some(clipboard) = clipboard.filter(|one| !AsRef::<JsValue>::as_ref(one).is_undefined())
+    let Some(clipboard) = clipboard.filter(|found| !AsRef::<JsValue>::as_ref(found).is_undefined())
     else {
         return on_denied();
     };
@@ -221,13 +221,26 @@ pub fn file(path: &str) -> String {
     format!("{folder}{path}")
 }
 
+/// Why a file of this build could not be loaded.
+#[derive(Debug, thiserror::Error)]
+pub enum FetchError {
+    #[error(transparent)]
+    Network(#[from] gloo_net::Error),
+    #[error("{path}: {status}")]
+    Status { path: String, status: u16 },
+    #[error(transparent)]
+    Utf8(#[from] std::string::FromUtf8Error),
+    #[error("{0}")]
+    Decode(postcard::Error),
+}
+
 /// Fetches a file of this build.
-pub async fn fetch(path: &str) -> Result<Vec<u8>, String> {
-    let response = Request::get(&file(path)).send().await.map_err(|error| error.to_string())?;
+pub async fn fetch(path: &str) -> Result<Vec<u8>, FetchError> {
+    let response = Request::get(&file(path)).send().await?;
     if !response.ok() {
-        return Err(format!("{path}: {}", response.status()));
+        return Err(FetchError::Status { path: path.into(), status: response.status() });
     }
-    response.binary().await.map_err(|error| error.to_string())
+    Ok(response.binary().await?)
 }
 
 /// A seed for a run.
@@ -291,7 +304,9 @@ pub fn scroll_to_top(selector: &str) {
 /// Takes the focus from an element; false if there is none.
 pub fn blur(selector: &str) -> bool {
     let element = document().and_then(|d| d.query_selector(selector).ok()?);
-    element.and_then(|one| one.dyn_into::<HtmlElement>().ok()).is_some_and(|one| one.blur().is_ok())
+    element
+        .and_then(|found| found.dyn_into::<HtmlElement>().ok())
+        .is_some_and(|found| found.blur().is_ok())
 }
 
 /// Scrolls an element to its end.

@@ -69,12 +69,17 @@ pub fn like(mut plan: Plan, version: Version) -> Plan {
     plan
 }
 
+/// The simulator rejected a plan. The core gives the reason only as text.
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+#[error("{0}")]
+pub struct StartError(String);
+
 impl Sim {
     /// Starts a run.
     ///
     /// # Errors
     /// As [`World::new`].
-    pub fn new(plan: Plan) -> Result<Self, String> {
+    pub fn new(plan: Plan) -> Result<Self, StartError> {
         Self::open(plan, &[], Instant::ZERO)
     }
 
@@ -82,15 +87,15 @@ impl Sim {
     ///
     /// # Errors
     /// As [`World::new`].
-    pub fn open(plan: Plan, journal: &[TimedAction], at: Instant) -> Result<Self, String> {
-        World::replay(plan, journal, at).map(Self::of)
+    pub fn open(plan: Plan, journal: &[TimedAction], at: Instant) -> Result<Self, StartError> {
+        World::replay(plan, journal, at).map(Self::of).map_err(StartError)
     }
 
     /// Replays the same actions, including scheduled ones, to the same time under another version.
     ///
     /// # Errors
     /// As [`World::new`].
-    pub fn under(&self, version: Version) -> Result<Self, String> {
+    pub fn under(&self, version: Version) -> Result<Self, StartError> {
         let plan = like(self.world.plan().clone(), version);
         let mut sim = Self::open(plan, self.world.journal(), Instant::ZERO)?;
         sim.pinned.clone_from(&self.pinned);

@@ -5,7 +5,7 @@ use std::{cell::RefCell, collections::BTreeMap, rc::Rc};
 use gloo_timers::callback::Timeout;
 use slotscope_tutorial::{Entry, Press};
 use wasm_bindgen_futures::spawn_local;
-use yew::{html::Scope, prelude::*};
+use yew::prelude::*;
 
 use super::{
     ViewContext, class_frame::ClassFrame, drills, explain, files, keys, line_input, shell,
@@ -18,7 +18,7 @@ use crate::{
         TypingMsg, WhyQuestion, kept_version,
     },
     paint,
-    platform::{self, Worker},
+    platform::{self, FetchError, Worker},
     scene::message_animations,
     t,
     worker::drill::{Environment, Focus},
@@ -104,15 +104,15 @@ pub fn start() {
                 root.set_text_content(None);
                 yew::Renderer::<App>::with_root_and_props(root, Opening { text }).render();
             }
-            Err(error) => root.set_text_content(Some(&error)),
+            Err(error) => root.set_text_content(Some(&error.to_string())),
         }
     });
 }
 
 /// The file with all messages of a language.
-async fn messages(lang: Lang) -> Result<String, String> {
+async fn messages(lang: Lang) -> Result<String, FetchError> {
     let bytes = platform::fetch(&format!("words/{}.ftl", lang.id())).await?;
-    String::from_utf8(bytes).map_err(|error| error.to_string())
+    Ok(String::from_utf8(bytes)?)
 }
 
 fn settings() -> Settings {
@@ -158,7 +158,7 @@ impl Component for App {
         let seed = Query(&search).value("seed").and_then(|s| s.parse().ok());
         let words = Messages::read(settings.lang, ctx.props().text.clone());
         let page = Page::new(settings, seed.unwrap_or_else(platform::seed))
-            .unwrap_or_else(|e| panic_with(&e));
+            .expect("the built-in plan always starts");
         let link = ctx.link().clone();
         platform::on_fragment(move |f| link.send_message(Event::Page(Msg::Went(f))));
         let link = ctx.link().clone();
@@ -312,13 +312,6 @@ impl Component for App {
     }
 }
 
-fn panic_with(words: &str) -> ! {
-    #[expect(clippy::panic, reason = "the built-in plan always starts; the hook shows a card")]
-    {
-        panic!("{words}")
-    }
-}
-
 impl App {
     fn frame(&mut self, ms: f64) -> bool {
         let passed = ms - self.last_frame;
@@ -380,7 +373,7 @@ impl App {
             spawn_local(async move {
                 link.send_message(match messages(lang).await {
                     Ok(text) => Event::Spoke(lang, text),
-                    Err(error) => Event::Page(Msg::Noticed(Notice::Core(error))),
+                    Err(error) => Event::Page(Msg::Noticed(Notice::error(error))),
                 });
             });
         }
@@ -529,25 +522,19 @@ fn fetch_facts(ctx: &Context<App>, lang: Lang) {
     fetch(ctx, format!("facts/{}", lang.id()), move |all| Msg::FactsCame(lang, all));
 }
 
-/// Makes a message of a file.
-type Read = dyn FnOnce(&[u8]) -> Result<Msg, String>;
-
 /// Fetches a file of the course and says that it came, or why not.
 fn fetch<T: serde::de::DeserializeOwned + 'static>(
     ctx: &Context<App>,
     path: String,
     then: impl FnOnce(T) -> Msg + 'static,
 ) {
-    let link = ctx.link().clone();
-    let read = |bytes: &[u8]| postcard::from_bytes(bytes).map(then).map_err(|e| e.to_string());
-    spawn_local(fetched(path, Box::new(read), link));
-}
-
-/// The same code for whatever is fetched.
-async fn fetched(path: String, read: Box<Read>, link: Scope<App>) {
-    let read = platform::fetch(&path).await.and_then(|bytes| read(&bytes));
-    let msg = read.unwrap_or_else(|words| Msg::Lesson(LessonMsg::Lost(words)));
-    link.send_message(Event::Page(msg));
+    ctx.link().send_future(async move {
+        let decode = |bytes: Vec<u8>| postcard::from_bytes(&bytes).map_err(FetchError::Decode);
+        Event::Page(match platform::fetch(&path).await.and_then(decode) {
+            Ok(content) => then(content),
+            Err(error) => Msg::Lesson(LessonMsg::Lost(error.to_string())),
+        })
+    });
 }
 
 impl From<ClockMsg> for Msg {

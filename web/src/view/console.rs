@@ -51,7 +51,7 @@ pub(super) fn said(s: ViewContext<'_>) -> Html {
 
 /// Lines for those who do not know yet what to type.
 fn ready(s: ViewContext<'_>) -> Html {
-    let port = s.page.console_node().map_or(7000, |host| s.run.picture.port(host));
+    let port = s.page.run.console_node().map_or(7000, |host| s.run.picture.port(host));
     let lines = [
         ("--cluster check", format!("redis-cli --cluster check 127.0.0.1:{port}")),
         ("CLUSTER NODES", "CLUSTER NODES".into()),
@@ -98,7 +98,7 @@ fn output(text: &str) -> Html {
 /// The line in which commands are typed, and what helps with it.
 pub(super) fn entry(s: ViewContext<'_>) -> Html {
     let (page, w) = (s.page, s.words);
-    let port = page.console_node().map_or(0, |host| s.run.picture.port(host));
+    let port = page.run.console_node().map_or(0, |host| s.run.picture.port(host));
     let prompt = match s.run.picture.terminal {
         Terminal::Free => format!("{port}>"),
         Terminal::Busy => t!(w, "console-busy"),

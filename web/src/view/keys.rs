@@ -89,7 +89,7 @@ pub(super) fn meaning(event: &KeyboardEvent, page: &Page) -> Option<Msg> {
         "Escape" => Msg::LetGo,
         digit => {
             let n: usize = digit.parse().ok().filter(|n| (1..=9).contains(n))?;
-            Msg::NodeFocused(page.nth(n - 1)?)
+            Msg::NodeFocused(page.run.nth(n - 1)?)
         }
     })
 }

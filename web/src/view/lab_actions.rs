@@ -11,7 +11,7 @@ use crate::{
     i18n::reason,
     model::{
         ClockMsg, Form, FormField, FormKind, FormMsg, Group, Msg, QuickAction, SETTINGS, Tool,
-        is_stranger, usual,
+        is_stranger, pasted_machines, usual,
     },
     platform,
     scene::Role,
@@ -265,7 +265,7 @@ fn of_cluster(s: ViewContext<'_>) -> Vec<LabAction> {
 
 fn of_network(s: ViewContext<'_>) -> Vec<LabAction> {
     let (w, picture) = (s.words, &s.run.picture);
-    let any = !picture.cuts.is_empty() || !picture.wall.is_empty() || s.page.is_slowed();
+    let any = !picture.cuts.is_empty() || !picture.wall.is_empty() || s.page.run.is_slowed();
     vec![
         LabAction::asks("action-slow", t!(w, "slow"), FormKind::Slow, true),
         LabAction::asks("action-lossy", t!(w, "lossy"), FormKind::Lossy, true),
@@ -296,7 +296,7 @@ const SETTING_IDS: [&str; 6] =
 
 fn of_settings(s: ViewContext<'_>) -> Vec<LabAction> {
     let power = |(at, (name, _)): (usize, &(&str, _))| {
-        let now = t!(s.words, "setting-now", value = s.page.setting(name), usual = usual(name));
+        let now = t!(s.words, "setting-now", value = s.page.run.setting(name), usual = usual(name));
         LabAction::asks(SETTING_IDS[at], format!("{name}\n{now}"), FormKind::Setting(at), true)
     };
     SETTINGS.iter().enumerate().map(power).collect()
@@ -409,7 +409,7 @@ fn field(s: ViewContext<'_>, at: usize, gap: &FormField, value: &str) -> Html {
                     servers.iter().map(|at| s.run.picture.port(*at).to_string()).collect();
                 (name.clone(), format!("{name} ({})", ports.join(", ")))
             };
-            s.page.machines().into_iter().map(named).collect()
+            pasted_machines(s.page).into_iter().map(named).collect()
         }
         FormField::Rule => {
             let rules = GUARDS.iter().filter(|guard| **guard != "nothing");

@@ -43,13 +43,27 @@ mod writes;
 pub use app::start;
 
 use slotscope_core::sim::FlightKind;
-use yew::{Callback, Html, html, html::Scope};
+use yew::{Callback, Html, NodeRef, html, html::Scope};
 
 use crate::{
     i18n::{Messages, Script},
-    model::{ClockMsg, Msg, Page, Run},
+    model::{ClockMsg, Msg, Page, Route, Run},
     platform,
 };
+
+/// The view of the current route. `canvas` and `other` are for the stage and for the run beside it.
+fn screen(s: ViewContext<'_>, canvas: &NodeRef, other: &NodeRef) -> Html {
+    match &s.page.route {
+        Route::Start | Route::Lesson { .. } => lesson::sheet(s, canvas),
+        Route::Map => map::map(s),
+        Route::Lab { .. } => lab::lab(s, canvas, other),
+        Route::Situations { .. } => situations::situations(s),
+        Route::Explain => explain::explain(s),
+        Route::Repairs { id } => repairs::repairs(s, id.as_deref()),
+        Route::Drills { .. } => drills::drills(s, canvas),
+        Route::Attach => attach::attach(s, canvas),
+    }
+}
 
 /// What every part of the screen draws from.
 #[derive(Clone, Copy)]

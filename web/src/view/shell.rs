@@ -3,10 +3,7 @@
 use slotscope_tutorial::Layer;
 use yew::prelude::*;
 
-use super::{
-    ViewContext, app::Event, attach, drills, explain, lab, lesson, map, overlay, repairs,
-    situations, timeline,
-};
+use super::{ViewContext, app::Event, drills, overlay, timeline};
 use crate::{
     i18n::{Lang, reason, seconds},
     model::{AttachState, LessonMsg, Msg, Notice, Overlay, Route, ShareScope, Tab, Theme},
@@ -20,6 +17,7 @@ pub(super) fn shell(s: ViewContext<'_>, canvas: &NodeRef, other: &NodeRef) -> Ht
     let class = classes!(
         "app",
         format!("on-{}", page.route.id()),
+        page.route.is_document().then_some("is-document"),
         page.has_lanes().then_some("with-lanes"),
         s.run.beside.is_some().then_some("side-by-side"),
         (settings.excerpt && page.route.id() == "lab").then_some("embedded"),
@@ -36,16 +34,7 @@ pub(super) fn shell(s: ViewContext<'_>, canvas: &NodeRef, other: &NodeRef) -> Ht
             moved.then_some(Event::Page(Msg::Lesson(LessonMsg::Aimed)))
         })
     });
-    let body = match &page.route {
-        Route::Start | Route::Lesson { .. } => lesson::sheet(s, canvas),
-        Route::Map => map::map(s),
-        Route::Lab { .. } => lab::lab(s, canvas, other),
-        Route::Situations { .. } => situations::situations(s),
-        Route::Explain => explain::explain(s),
-        Route::Repairs { id } => repairs::repairs(s, id.as_deref()),
-        Route::Drills { .. } => drills::drills(s, canvas),
-        Route::Attach => attach::attach(s, canvas),
-    };
+    let body = super::screen(s, canvas, other);
     html! {
         <div
             {class}

@@ -64,7 +64,7 @@ fn answer(s: ViewContext<'_>) -> Html {
             None => html! { <p class="hint">{ t!(w, "why-gone") }</p> },
         },
         Some(WhyQuestion::Gone) => html! { <p class="hint">{ t!(w, "why-gone") }</p> },
-        Some(WhyQuestion::Question(host, question)) => match page.answer(host, question) {
+        Some(WhyQuestion::Question(host, question)) => match page.run.answer(host, question) {
             Some(Answer::Past(record)) => of_record(s, record),
             Some(Answer::Now(host, answer)) => card(s, Some(host), &answer, None),
             None => html! { <p class="hint">{ t!(w, "why-no-answer") }</p> },

@@ -6,7 +6,7 @@ use slotscope_tutorial::{Press, RecordedPress};
 
 use super::*;
 use crate::model::{
-    Msg, Settings,
+    Msg, Page, Settings,
     tests::{at_lesson, press, screen},
 };
 
@@ -56,7 +56,7 @@ fn played(presses: usize) -> (String, String) {
     let mut page = at_lesson("09", None);
     page.settings.still = true;
     let way = [Press::Deed(0, Vec::new()), Press::Deed(0, Vec::new()), Press::On];
-    way.into_iter().take(presses).for_each(|one| drop(press(&mut page, one)));
+    way.into_iter().take(presses).for_each(|input| drop(press(&mut page, input)));
     (page.lesson.progress().written(), screen(&page).into())
 }
 

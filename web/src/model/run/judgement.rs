@@ -35,7 +35,10 @@ impl Run {
             lost: sum(|app| app.lost),
             outage_ms: history.outage(0, now).map_or(0, |(first, last)| last.ms_since(first)),
             took_over: past.find(|mark| mark.kind == MarkKind::Elected).copied(),
-            promises: promises.iter().map(|one| (*one, self.sim.world().keeps(*one))).collect(),
+            promises: promises
+                .iter()
+                .map(|invariant| (*invariant, self.sim.world().keeps(*invariant)))
+                .collect(),
         }
     }
 }

@@ -5,6 +5,7 @@
 //! and leaves nothing behind. Playback, the route and the settings belong to the
 //! [`Page`](super::Page).
 
+mod inspect;
 mod judgement;
 mod packed;
 mod twin;
@@ -242,6 +243,20 @@ impl Run {
         let first = items.partition_point(|r| r.seq < from);
         let last = items.partition_point(|r| r.seq < upto);
         self.air.take_off_clients(&items[first..last], screen_ms, speed > 4.0);
+    }
+
+    /// Animates the attempts to connect to a blocked port.
+    pub(super) fn knock(&mut self, screen_ms: f64) {
+        let side = |host: HostIdx| self.scene.sides.get(usize::from(host.0));
+        for from in self.picture.each() {
+            let peers = self.picture.view(from).into_iter().flat_map(|view| &view.peers);
+            for peer in peers.filter(|peer| peer.handshake && !peer.linked) {
+                let to = peer.addr.and_then(|addr| self.picture.by_port(addr.port));
+                if let Some(to) = to.filter(|to| side(*to) != side(from)) {
+                    self.air.knock(from, to, screen_ms);
+                }
+            }
+        }
     }
 
     /// Applies actions at the current time.

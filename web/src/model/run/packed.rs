@@ -9,7 +9,7 @@ use crate::{
         branches::{Origin, parting},
         link::{self, Future},
         picture::Picture,
-        sim::{Sim, like_of},
+        sim::{Sim, StartError, like_of},
     },
 };
 
@@ -53,7 +53,7 @@ impl Run {
     ///
     /// # Errors
     /// The simulation could not start.
-    pub fn unpacked(link: link::Run) -> Result<Self, String> {
+    pub fn unpacked(link: link::Run) -> Result<Self, StartError> {
         let mut run = Self::new(Sim::open(link.plan.clone(), &link.journal, link.at)?);
         for Future { plan, journal, parted, left_at } in link.others {
             let plan = plan.unwrap_or_else(|| link.plan.clone());

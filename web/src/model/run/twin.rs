@@ -8,7 +8,7 @@ use slotscope_core::{config::Version, sim::Action};
 use super::{Beside, Run};
 use crate::{
     model::{CounterfactualSearch, Forecast},
-    source::sim::{Sim, like, like_of},
+    source::sim::{Sim, StartError, like, like_of},
 };
 
 impl Run {
@@ -29,7 +29,7 @@ impl Run {
     }
 
     /// Replays all actions under another version.
-    pub(in crate::model) fn become_like(&mut self, version: Version) -> Result<(), String> {
+    pub(in crate::model) fn become_like(&mut self, version: Version) -> Result<(), StartError> {
         if version != self.like() {
             self.sim = self.sim.under(version)?;
             // These refer to decisions of the old run.
@@ -44,7 +44,7 @@ impl Run {
     }
 
     /// Puts its twin of this version beside it.
-    pub(in crate::model) fn pair_with(&mut self, version: Version) -> Result<(), String> {
+    pub(in crate::model) fn pair_with(&mut self, version: Version) -> Result<(), StartError> {
         if self.twin().is_none_or(|twin| twin.like() != version || !self.is_twin(&twin.sim)) {
             self.stand_alone();
             self.take_twin(self.sim.under(version)?);

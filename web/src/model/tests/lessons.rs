@@ -40,8 +40,8 @@ fn progress_is_never_lost() {
     page.settings.still = true;
     let mut cmds = Vec::new();
     let right = [Press::Deed(0, Vec::new()), Press::Deed(0, Vec::new()), Press::On];
-    for one in right {
-        cmds = press(&mut page, one);
+    for input in right {
+        cmds = press(&mut page, input);
     }
     let position = |page: &Page| {
         let player = page.lesson.player.as_ref().unwrap();
@@ -71,8 +71,8 @@ fn progress_is_never_lost() {
 fn starting_over_resets_tasks() {
     let mut page = at_lesson("09", None);
     page.settings.still = true;
-    for one in [Press::Deed(0, Vec::new()), Press::Deed(0, Vec::new()), Press::On] {
-        press(&mut page, one);
+    for input in [Press::Deed(0, Vec::new()), Press::Deed(0, Vec::new()), Press::On] {
+        press(&mut page, input);
     }
     let ticks = |page: &Page| page.lesson.player.as_ref().unwrap().ticks().len();
     assert_eq!(ticks(&page), 1);
@@ -92,8 +92,8 @@ fn unreadable_progress_is_reported_and_the_lesson_starts() {
 fn a_wrong_guess_earns_another_case() {
     let mut page = at_lesson("09", None);
     page.settings.still = true;
-    for one in [Press::Deed(0, Vec::new()), Press::Deed(0, Vec::new()), Press::On] {
-        press(&mut page, one);
+    for input in [Press::Deed(0, Vec::new()), Press::Deed(0, Vec::new()), Press::On] {
+        press(&mut page, input);
     }
     press(&mut page, Press::Answer(1));
     let Some(StopContent::Answered { right: Some(0), .. }) =
