@@ -1,5 +1,5 @@
-//! An album of things to come across: one picture for each way in which a vote is refused. All runs
-//! of a lesson fill it, and nothing takes a picture out again.
+//! A lesson's album of collectible checks: one entry for each reason to refuse a vote. Entries
+//! accumulate over all runs of the lesson and are never removed.
 
 use slotscope_core::{
     explain::Reason,
@@ -14,14 +14,14 @@ use crate::{
     t,
 };
 
-/// So many answers find room under a sentence.
+/// The maximum number of refusal reasons listed below the lesson text.
 const ANSWERS_MAX: usize = 3;
 
-/// The refusal of whoever has no vote.
+/// The refusal ID for a node that is not allowed to vote.
 const SILENCE: &str = "not_voter";
 
-/// The album as far as it is filled; on the screen that asks for it, what is still missing; on the
-/// last one, all of it.
+/// Renders the entries collected so far. A screen with album checks also shows the next missing
+/// entry, and the last screen lists all entries.
 pub(super) fn album(s: ViewContext<'_>, stop: &Stop) -> Option<Html> {
     let player = s.page.lesson.player.as_ref()?;
     let pictures: Vec<&Check> = player.lesson().album().collect();
@@ -56,7 +56,8 @@ pub(super) fn album(s: ViewContext<'_>, stop: &Stop) -> Option<Html> {
     })
 }
 
-/// What came of the last press, if nobody said no: somebody took over, or nobody was asked.
+/// Describes the result of the last action: a replica took over, its votes never arrived, or it did
+/// not request any.
 fn outcome(s: ViewContext<'_>, stop: &Stop) -> Option<Html> {
     let past = s.run.sim.history().until(s.run.picture.now);
     let since = &past[past.partition_point(|record| record.at <= stop.from)..];
@@ -73,16 +74,16 @@ fn outcome(s: ViewContext<'_>, stop: &Stop) -> Option<Html> {
         What::Decided(Reason::Vote(vote)) => Some(vote.refused.as_ref().map(refusal_id)),
         _ => None,
     });
-    // Everybody who may vote said yes, and yet it did not win.
+    // Every eligible voter that was asked granted its vote.
     let is_deaf =
         votes.clone().any(|no| no.is_none()) && votes.all(|no| no.is_none_or(|no| no == SILENCE));
     let text = match since.iter().find_map(decided) {
         Some(winner) => t!(s.words, "took-over", port = s.run.picture.port(winner).to_string()),
-        // As long as the world runs, they may still be on their way.
+        // While the simulation is running, the votes may still be in flight.
         None if has_ordered && is_deaf && s.page.lesson.motion.is_none() => {
             t!(s.words, "votes-unheard")
         }
-        // Why a command failed is told elsewhere.
+        // A failed command is explained by the lesson view.
         None if has_ordered && !has_asked && trouble(s, stop).is_none() => {
             t!(s.words, "asks-nobody")
         }
@@ -91,7 +92,7 @@ fn outcome(s: ViewContext<'_>, stop: &Stop) -> Option<Html> {
     Some(html! { <p class="voter">{ text }</p> })
 }
 
-/// The next picture that is missing, and how one might come across it.
+/// Renders the next missing entry with its hints.
 fn riddle(s: ViewContext<'_>, stop: &Stop, n: u32, check: &Check) -> Html {
     let shown = 1 + s.page.lesson.hints_of(&check.id);
     html! {
@@ -107,7 +108,7 @@ fn riddle(s: ViewContext<'_>, stop: &Stop, n: u32, check: &Check) -> Html {
     }
 }
 
-/// What the voters have just said to whoever asked: each reason once, with its number.
+/// Lists the refusals since the last action, grouped by reason and numbered as in the album.
 fn answers(s: ViewContext<'_>, stop: &Stop, knows_silence: bool) -> Vec<Html> {
     let page = s.page;
     let Some(player) = &page.lesson.player else { return Vec::new() };
@@ -119,7 +120,7 @@ fn answers(s: ViewContext<'_>, stop: &Stop, knows_silence: bool) -> Vec<Html> {
         let Some(n) = pictures.iter().position(|check| check.id == refusal_id(why)) else {
             continue;
         };
-        // That replicas keep silent is said once.
+        // Mention only once that replicas do not vote.
         if knows_silence && pictures[n].id == SILENCE {
             continue;
         }

@@ -1,5 +1,5 @@
-//! A living cluster: what happened, what is so, and what each node says of itself and of the others. All of it
-//! with its source and its age, because nobody has the present of a cluster.
+//! The view of a live cluster: its events, its status, and each node's replies. Replies are
+//! labelled with their command and age, because a cluster has no consistent snapshot.
 
 use slotscope_core::sim::HostIdx;
 use yew::prelude::*;
@@ -14,9 +14,9 @@ use crate::{
     t,
 };
 
-/// What makes this page show a cluster.
+/// An example of the command that attaches this page to a cluster.
 const COMMAND: &str = "slotscope attach 127.0.0.1:7000";
-/// What matters of the long answers, in their own words.
+/// The `CLUSTER INFO` fields to show.
 const INFO: &[&str] = &["cluster_state", "cluster_current_epoch", "cluster_my_epoch"];
 const REPLICATION: &[&str] = &[
     "role",
@@ -27,7 +27,7 @@ const REPLICATION: &[&str] = &[
     "connected_slaves",
 ];
 
-/// The screen.
+/// Renders the attach screen.
 pub(super) fn attach(s: ViewContext<'_>, canvas: &NodeRef) -> Html {
     let (w, attached) = (s.words, &s.page.attached);
     let state = match attached.bridge {
@@ -65,7 +65,7 @@ pub(super) fn attach(s: ViewContext<'_>, canvas: &NodeRef) -> Html {
     }
 }
 
-/// Nobody looks at a cluster for this page: how somebody will.
+/// Explains how to attach when no cluster is attached.
 fn absent(s: ViewContext<'_>) -> Html {
     html! {
         <main class="map logs" data-testid="attach" data-state="absent">
@@ -83,7 +83,7 @@ fn headline(s: ViewContext<'_>) -> Option<Html> {
     Some(state_line(s, &report.state, text))
 }
 
-/// What is so, in one sentence.
+/// Describes the selected node, or else the cluster, in one sentence.
 fn so(s: ViewContext<'_>, is_lost: bool) -> String {
     let (w, scene, attached) = (s.words, &s.run.scene, &s.page.attached);
     if is_lost {
@@ -108,13 +108,13 @@ fn so(s: ViewContext<'_>, is_lost: bool) -> String {
     let silent = scene.nodes.iter().find(|node| node.role == Role::Voter && !node.up && !node.gone);
     match silent.filter(|_| scene.voters_up >= scene.majority || !scene.is_closed()) {
         Some(node) => t!(w, "attach-missing", port = node.port.to_string()),
-        // The picture does not know a master without an address, and would call that cluster healthy.
+        // The scene omits a master without an address, so it would report this cluster as healthy.
         None if attached.living.report.state == "down" && !scene.is_closed() => String::new(),
         None => status::of_cluster(s),
     }
 }
 
-/// What happened, newest last.
+/// Lists the cluster events, newest last.
 fn news(s: ViewContext<'_>) -> Html {
     let name = |id: &String| {
         let id = id.parse().ok();
@@ -141,7 +141,7 @@ fn news(s: ViewContext<'_>) -> Html {
     html! { <ol class="news live" aria-label={t!(s.words, "news")}>{ for pieces.iter().map(piece) }</ol> }
 }
 
-/// All that a node said last, by the question that it answered.
+/// Renders a node's latest replies, grouped by command.
 fn card(s: ViewContext<'_>, host: HostIdx) -> Html {
     let (w, attached) = (s.words, &s.page.attached);
     let Some((heard, view)) = attached.living.said(usize::from(host.0)) else {

@@ -1,5 +1,4 @@
-//! What stands beside the sentences of a lesson: commands, the line of time at the end of a story, drawn to
-//! scale, and what the model leaves out.
+//! Blocks that accompany lesson text: commands, the closing timeline, and the model's limitations.
 
 use slotscope_tutorial::{Screen as Step, Stop};
 use yew::prelude::*;
@@ -7,7 +6,7 @@ use yew::prelude::*;
 use super::{ViewContext, prose::spans, terminal};
 use crate::{i18n::seconds, t};
 
-/// Commands, below the large line.
+/// Renders the screen's commands, which go below the headline.
 pub(super) fn command(step: &Step) -> Html {
     let lines = step.command.iter().map(|line| {
         let (first, rest) = line.split_once(' ').unwrap_or((line, ""));
@@ -16,7 +15,7 @@ pub(super) fn command(step: &Step) -> Html {
     html! { if !step.command.is_empty() { <pre class="command"><code>{ for lines }</code></pre> } }
 }
 
-/// What this model leaves out, on the last screen.
+/// Renders the model's limitations, which the last screen lists.
 pub(super) fn leaves_out(s: ViewContext<'_>, step: &Step, stop: &Stop) -> Html {
     if step.leaves_out.is_empty() {
         return Html::default();
@@ -24,11 +23,12 @@ pub(super) fn leaves_out(s: ViewContext<'_>, step: &Step, stop: &Stop) -> Html {
     html! { <p class="left-out">{ spans(s, stop, &step.leaves_out) }</p> }
 }
 
-/// One row a moment: when it was, counted from the first, and a bar as long as what led to it.
+/// Renders one row per event: its time since the first event, and a bar for the time since the
+/// previous one.
 pub(super) fn beats(s: ViewContext<'_>, step: &Step, stop: &Stop) -> Html {
     let at = |ask: &String| stop.number(ask).and_then(|said| said.parse::<u32>().ok());
     let times: Vec<u32> = step.beats.iter().filter_map(|beat| at(&beat.ask)).collect();
-    // A run in which one of them never came has another story.
+    // Show nothing unless all the events occurred in this run.
     let Some((first, last)) = times.first().zip(times.last()) else { return Html::default() };
     if times.len() < step.beats.len() || last <= first {
         return Html::default();

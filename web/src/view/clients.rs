@@ -1,4 +1,4 @@
-//! The numbers of the programs for those who do not see the stage, and for tests.
+//! Client statistics as hidden text, for screen readers and tests.
 
 use yew::prelude::*;
 
@@ -7,7 +7,7 @@ use slotscope_core::sim::Ledger;
 use super::ViewContext;
 use crate::{i18n::seconds, t};
 
-/// One paragraph for each.
+/// Renders one paragraph per client.
 pub(super) fn clients(s: ViewContext<'_>) -> Html {
     let all = s.run.picture.ledgers.iter().enumerate().map(|(n, ledger)| one(s, n, ledger));
     html! { <section class="unseen" aria-label={t!(s.words, "clients")}>{ for all }</section> }

@@ -1,4 +1,4 @@
-//! Two futures side by side, in step: where do they first differ?
+//! Two branches side by side on one clock, with a description of their first difference.
 
 use slotscope_core::{
     sim::{Action, Invariant, Record, What},
@@ -24,7 +24,7 @@ use crate::{
     t,
 };
 
-/// The future on the stage and another one, in the order of their buttons.
+/// Renders the current branch and `beside`, in the order of their buttons.
 pub(super) fn compare(s: ViewContext<'_>, beside: &Run, canvas: &NodeRef, other: &NodeRef) -> Html {
     let right = ViewContext { run: beside, ..s };
     let apart = Apart::of([s.run, beside].into_iter().map(|run| (&run.branches.here, &run.sim)));
@@ -71,8 +71,8 @@ pub(super) fn compare(s: ViewContext<'_>, beside: &Run, canvas: &NodeRef, other:
     }
 }
 
-/// A rule and the same run without it: the story on the left, what came of it on the right, as soon as
-/// there is something.
+/// Renders the header for a run with and without a rule: the story on the left and, once the runs
+/// diverge, the outcome on the right.
 fn experiment(s: ViewContext<'_>, right: ViewContext<'_>, rule: &Rule) -> Html {
     let Some(one) = &s.run.situation else { return Html::default() };
     html! {
@@ -88,7 +88,7 @@ fn experiment(s: ViewContext<'_>, right: ViewContext<'_>, rule: &Rule) -> Html {
     }
 }
 
-/// In what they differ.
+/// Describes how the two branches differ.
 fn said(s: ViewContext<'_>, right: ViewContext<'_>, apart: Apart) -> String {
     let w = s.words;
     if apart.sized {
@@ -100,10 +100,10 @@ fn said(s: ViewContext<'_>, right: ViewContext<'_>, apart: Apart) -> String {
     without_rule(s, right).unwrap_or_else(|| t!(w, "compare-same"))
 }
 
-/// What is first decided otherwise without the rule, if something is.
+/// Describes the first decision that changes without the rule, if any.
 fn without_rule(s: ViewContext<'_>, right: ViewContext<'_>) -> Option<String> {
     let (w, now) = (s.words, s.run.now());
-    // What led up to a ready situation is not its subject.
+    // Ignore the setup phase of a situation.
     let since = s.run.situation.as_ref().map_or(Instant::ZERO, |one| one.at);
     let both = (s.run.sim.history(), right.run.sim.history());
     let (a, b) = first_otherwise(both, since, now)?;
@@ -124,7 +124,7 @@ fn without_rule(s: ViewContext<'_>, right: ViewContext<'_>) -> Option<String> {
     Some(core::iter::once(since).chain(told).collect::<Vec<_>>().join(gap))
 }
 
-/// An answer, with the command that was answered.
+/// Describes a reply together with its command.
 fn asked(s: ViewContext<'_>, record: &Record) -> Option<String> {
     let What::Answer(text) = &record.what else { return None };
     let mut past = s.run.sim.history().until(record.at).iter().rev();
@@ -136,24 +136,24 @@ fn asked(s: ViewContext<'_>, record: &Record) -> Option<String> {
     Some(t!(s.words, "compare-answer", port = port, command = words?, text = text.as_str()))
 }
 
-/// What happened at a mark.
+/// Describes the event at a timeline mark.
 fn told(s: ViewContext<'_>, mark: Option<Mark>) -> Option<String> {
     Some(reason::record(s.words, &s.run.picture, s.run.sim.history().item(mark?.seq)?))
 }
 
-/// What the applications have seen so far.
+/// Summarises the clients' errors, outage and lost writes so far.
 pub(super) fn counts(s: ViewContext<'_>, judged: &Judgement) -> String {
     let lasted = seconds(judged.outage_ms);
     t!(s.words, "compare-counts", errors = judged.errors, seconds = lasted, lost = judged.lost)
 }
 
-/// What was done in only one of them, or the first moment that only one of them has.
+/// Describes the first action, or else the first event, that only one branch has.
 fn difference(left: ViewContext<'_>, right: ViewContext<'_>) -> String {
     let (a, b) = (left.run.sim.history(), right.run.sim.history());
     let now = left.run.now();
     let since = parting(&left.run.sim, &right.run.sim);
     let w = left.words;
-    // The same deed a moment later is no difference that anybody asks about.
+    // The same action at a different time does not count as a difference.
     let lacks = |of: ViewContext<'_>, other: ViewContext<'_>| {
         let done = |s: ViewContext<'_>| {
             let all = s.run.sim.world().journal().to_vec().into_iter();
@@ -198,7 +198,7 @@ fn first_difference(
     };
     let shared = a.iter().zip(&b).take_while(|(one, other)| same(one, other)).count();
     let (in_a, in_b) = (a.get(shared).copied(), b.get(shared).copied());
-    // Of two that come at different times only the first one is what one of them lacks.
+    // If the two marks have different times, only the earlier one is the difference.
     let first = in_a.into_iter().chain(in_b).map(|mark| mark.at).min()?;
     let then = |mark: Option<Mark>| mark.filter(|mark| mark.at == first);
     Some((then(in_a), then(in_b)))

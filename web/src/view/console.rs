@@ -1,4 +1,4 @@
-//! The console: commands typed to a node, as into `redis-cli`, and what they answered.
+//! The Lab's `redis-cli`-style console: its input line and transcript.
 
 use slotscope_core::sim::{Action, Record, Terminal, What};
 use yew::prelude::*;
@@ -10,18 +10,18 @@ use crate::{
     platform, t,
 };
 
-/// So many lines are on the page; earlier ones are reached by going back in time.
+/// The maximum number of records shown. Rewinding the clock reveals earlier ones.
 const LINES: usize = 200;
-/// What a thumb types most.
+/// Common snippets, offered as buttons on narrow screens.
 const PIECES: [&str; 5] = ["GET", "SET", "CLUSTER", "{", "}"];
 
-/// What was typed and answered so far.
+/// Renders the commands and replies so far.
 pub(super) fn said(s: ViewContext<'_>) -> Html {
     let past = s.run.sim.history().until(s.run.picture.now);
     let records = past.iter().rev().filter(|record| is_said(record)).take(LINES);
     let mut records: Vec<&Record> = records.collect();
     records.reverse();
-    // What a program prints comes in pieces: they are one text.
+    // Cluster manager output arrives in chunks; join adjacent ones.
     let mut said: Vec<Html> = Vec::new();
     let mut printed = String::new();
     let flush = |printed: &mut String, said: &mut Vec<Html>| {
@@ -38,7 +38,7 @@ pub(super) fn said(s: ViewContext<'_>) -> Html {
         said.extend(one(s, record));
     }
     flush(&mut printed, &mut said);
-    // Newest first: the style sheet turns the order round, so that the newest stay in sight.
+    // Newest first: the stylesheet reverses the order, which keeps the newest entry in view.
     said.reverse();
     html! {
         <div class="console-said" data-testid="console-said" role="log">
@@ -49,7 +49,7 @@ pub(super) fn said(s: ViewContext<'_>) -> Html {
     }
 }
 
-/// Lines for those who do not know yet what to type.
+/// Renders example commands as buttons.
 fn ready(s: ViewContext<'_>) -> Html {
     let port = s.page.run.console_node().map_or(7000, |host| s.run.picture.port(host));
     let lines = [
@@ -70,9 +70,9 @@ fn is_said(record: &Record) -> bool {
     )
 }
 
-/// What the cluster manager prints; its own marks say what is good and what is not.
+/// Renders cluster manager output, styled by its `[OK]`, `[ERR]`, `>>>` and `***` markers.
 fn output(text: &str) -> Html {
-    // Of the long list of slots its beginning and its end are told.
+    // Elide the middle of a long list of slot moves.
     let moves = |line: &&str| line.starts_with("Moving slot");
     let all: Vec<&str> = text.lines().collect();
     let (first, last) = (all.iter().position(&moves), all.iter().rposition(&moves));
@@ -95,7 +95,7 @@ fn output(text: &str) -> Html {
     html! { <pre class="printed" data-testid="console-printed">{ for lines }</pre> }
 }
 
-/// The line in which commands are typed, and what helps with it.
+/// Renders the input line with its completions, slot preview and buttons.
 pub(super) fn entry(s: ViewContext<'_>) -> Html {
     let (page, w) = (s.page, s.words);
     let port = page.run.console_node().map_or(0, |host| s.run.picture.port(host));
@@ -112,7 +112,7 @@ pub(super) fn entry(s: ViewContext<'_>) -> Html {
             "Enter" if !e.is_composing() => ConsoleMsg::Entered,
             "ArrowUp" => ConsoleMsg::Earlier,
             "ArrowDown" => ConsoleMsg::Later,
-            // An empty line lets the focus go on, as Tab does everywhere.
+            // On an empty line, Tab moves the focus as usual.
             "Tab" if !e.shift_key() && !platform::value_of_key(&e).trim().is_empty() => {
                 ConsoleMsg::Complete
             }
@@ -174,7 +174,7 @@ pub(super) fn entry(s: ViewContext<'_>) -> Html {
     }
 }
 
-/// A line that was typed, or an answer with a word about it if it is an error.
+/// Renders a command or a reply. Known errors get an explanation.
 fn one(s: ViewContext<'_>, record: &Record) -> Option<Html> {
     match &record.what {
         What::Did(Action::Command(host, words)) => {
@@ -219,8 +219,8 @@ fn one(s: ViewContext<'_>, record: &Record) -> Option<Html> {
     }
 }
 
-/// A line of an answer. Names of nodes have forty letters: the first eight tell them apart, the others
-/// are there for whoever copies them.
+/// Renders one line of a reply. Only the first 8 of a node ID's 40 characters are visible; the rest
+/// stay in the DOM so that they can be copied.
 fn answer_line(line: &str) -> Html {
     let words = line.split(' ').enumerate().map(|(n, word)| {
         let space = if n == 0 { "" } else { " " };
@@ -233,7 +233,7 @@ fn answer_line(line: &str) -> Html {
     html! { <span class="row">{ for words }{ "\n" }</span> }
 }
 
-/// A word with a space in it is shown as it has to be typed.
+/// Quotes an argument if it is empty or contains spaces or quotes.
 pub(super) fn quoted(word: &str) -> String {
     if word.is_empty() || word.contains([' ', '"', '\'']) {
         format!("\"{}\"", word.replace('\\', "\\\\").replace('"', "\\\""))
@@ -242,7 +242,7 @@ pub(super) fn quoted(word: &str) -> String {
     }
 }
 
-/// What an error means, for those who meet it for the first time.
+/// Returns a beginner's explanation of an error reply.
 pub(super) fn gloss(w: &Messages, answer: &str) -> Option<String> {
     let error = answer.strip_prefix("(error) ")?;
     Some(match error.split(' ').next()? {
@@ -260,7 +260,7 @@ pub(super) fn gloss(w: &Messages, answer: &str) -> Option<String> {
     })
 }
 
-/// From the key that is being typed to its slot, and to the slot's owner.
+/// Shows the hash, slot and owner of the key being typed.
 fn needle(s: ViewContext<'_>) -> Html {
     let Some(needle) = s.page.console.needle() else { return Html::default() };
     let slot = needle.slot.get();

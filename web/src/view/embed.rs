@@ -5,9 +5,9 @@ use yew::prelude::*;
 use super::{ViewContext, projector, sentence, stage, status, timeline};
 use crate::{model::Msg, t};
 
-/// The screen.
+/// Renders the embedded Lab.
 pub(super) fn excerpt(s: ViewContext<'_>, canvas: &NodeRef) -> Html {
-    // Whoever clicks a server asks about it.
+    // The selected node's status takes priority.
     let (lead, said) =
         status::of_selected(s).map_or_else(|| projector::says(s), |said| (None, said));
     html! {

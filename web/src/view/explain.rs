@@ -20,7 +20,7 @@ use crate::{
     worker::explain::{Answer, Explained, Group, Row, Sentence},
 };
 
-/// What of the logs only a browser can hold: the files that [`Pasted`] lists, and the job that reads them.
+/// The browser resources for reading logs: the files that [`Pasted`] lists, and the worker.
 #[derive(Debug, Default)]
 pub(super) struct LogReader {
     files: Vec<UserFile>,
@@ -28,7 +28,7 @@ pub(super) struct LogReader {
 }
 
 impl LogReader {
-    /// Takes the files that it does not have yet, and returns their labels.
+    /// Adds the files that are not duplicates, and returns their labels.
     pub(super) fn add(&mut self, pasted: &Pasted, mut files: Vec<UserFile>) -> Vec<(String, u32)> {
         self.files.truncate(pasted.files.len());
         files.retain(|file| !self.files.iter().any(|had| had.is(file)));
@@ -37,7 +37,7 @@ impl LogReader {
         labels
     }
 
-    /// Has the logs read, if that is needed. A job about older ones is given up.
+    /// Starts analysing the logs if needed, cancelling any analysis in progress.
     pub(super) fn explain(&mut self, pasted: &mut Pasted, lang: Lang, link: &Scope<App>) {
         self.files.truncate(pasted.files.len());
         if let Some(request) = pasted.request(lang) {
@@ -53,13 +53,13 @@ impl LogReader {
         }
     }
 
-    /// Ends the worker, and with it all that it holds of the logs.
+    /// Terminates the worker, which frees its copy of the logs.
     pub(super) fn done(&mut self) {
         self.worker.terminate();
     }
 }
 
-/// The room.
+/// Renders the Explain screen.
 pub(super) fn explain(s: ViewContext<'_>) -> Html {
     let (pasted, w) = (&s.page.pasted_log, s.words);
     let said = &pasted.explained;
@@ -67,7 +67,7 @@ pub(super) fn explain(s: ViewContext<'_>) -> Html {
         None => said.refusal.clone(),
         Some(error) => t!(w, "explain-failed", error = error.to_string()),
     };
-    // Files may be dropped anywhere; a text goes into the field as it always does.
+    // Files can be dropped anywhere. Dropped text keeps the browser's default handling.
     let ondrop = s.link.callback(|e: DragEvent| Event::Brought(UserFile::dropped(&e)));
     html! {
         <main class="map logs" data-testid="explain" aria-busy={pasted.is_reading.to_string()} {ondrop} ondragover={|e: DragEvent| e.prevent_default()}>
@@ -90,7 +90,7 @@ pub(super) fn explain(s: ViewContext<'_>) -> Html {
     }
 }
 
-/// The first line of a diagnosis, here, in the Lab and for a running cluster.
+/// Renders the status line of a diagnosis. The Lab and the attach screen use it too.
 pub(super) fn state_line(s: ViewContext<'_>, state: &str, text: &str) -> Html {
     html! { <p class="cluster-state" role="status" data-testid="cluster-state" data-state={state.to_owned()}>{ sentence(s, text) }</p> }
 }
@@ -102,13 +102,13 @@ fn field(s: ViewContext<'_>) -> Html {
     });
     let onpaste =
         s.link.callback(|e: yew::Event| Event::Brought(UserFile::pasted(&e, FIELD_CHARS)));
-    // Only yew's own macro can give a field a text to begin with.
+    // Only Yew's own `html!` macro supports `defaultvalue`.
     html! {
         <textarea key={pasted.cleared} data-testid="log" spellcheck="false" aria-label={t!(w, "explain-title")} placeholder={t!(w, "explain-hint")} defaultvalue={pasted.log.clone()} {oninput} {onpaste} />
     }
 }
 
-/// The files, and how far reading has come.
+/// Renders the file picker, the chosen files and the reading status.
 fn brought(s: ViewContext<'_>) -> Html {
     let (pasted, w) = (&s.page.pasted_log, s.words);
     let onchange = s.link.callback(|e: yew::Event| Event::Brought(UserFile::chosen(&e)));
@@ -159,7 +159,7 @@ fn answer(s: ViewContext<'_>, answer: &Answer, class: &'static str) -> Html {
     }
 }
 
-/// A repair procedure, folded.
+/// Renders a collapsed repair procedure.
 fn procedure(s: ViewContext<'_>, procedure: &Procedure) -> Html {
     let text = |text: &String| html! { <p>{ sentence(s, text) }</p> };
     let other = |it: &Reference| html! { <p>{ repairs::link(&it.id, &it.title) }</p> };
@@ -227,13 +227,13 @@ fn group(s: ViewContext<'_>, group: &Group) -> Html {
     }
 }
 
-/// The address and the name of a lesson, if there is one.
+/// Returns the link and label of a lesson, or `None` if `id` is empty.
 fn lesson(s: ViewContext<'_>, id: &str) -> Option<(String, String)> {
     let href = Route::Lesson { id: id.into(), at: None }.fragment();
     (!id.is_empty()).then(|| (href, t!(s.words, "lesson-n", n = id.trim_start_matches('0'))))
 }
 
-/// In the Lab: what is known and what is guessed of a run that was rebuilt from logs.
+/// Lists the known and the guessed facts of a Lab run that was reconstructed from logs.
 pub(super) fn facts(s: ViewContext<'_>) -> Option<Html> {
     let w = s.words;
     let list = |is_known: bool, heading: String| {

@@ -1,4 +1,4 @@
-//! The card with what can be taken out of the page.
+//! The export dialog and its downloads.
 
 use yew::prelude::*;
 
@@ -11,7 +11,7 @@ use crate::{
     t,
 };
 
-/// What there is, and what it is good for.
+/// Renders a button with a description for each export.
 pub(super) fn files(s: ViewContext<'_>) -> Html {
     let w = s.words;
     let (from, to) = s.page.drawn_span();
@@ -28,7 +28,7 @@ pub(super) fn files(s: ViewContext<'_>) -> Html {
     }
 }
 
-/// Makes a file and hands it to the browser.
+/// Generates an export and starts its download.
 pub(super) fn save(what: Export, page: &Page, words: &Messages) {
     let (name, bytes) = match what {
         Export::Picture => match platform::stage_svg(&in_front(page, words)) {
@@ -41,7 +41,7 @@ pub(super) fn save(what: Export, page: &Page, words: &Messages) {
     platform::save(name, &bytes);
 }
 
-/// What the page shows in front of the stage's own drawing: messages on their way, and whose eyes see it.
+/// Returns SVG for the layers above the stage: messages in flight, and the viewpoint label.
 fn in_front(page: &Page, words: &Messages) -> String {
     let mut dots = message_animations::still(&page.run.scene, &page.flights(), page.run.sim.now());
     dots.retain(|dot| page.staging.carries(dot.ink));

@@ -1,4 +1,4 @@
-//! What can be read in the lab: what is so, why, what became of each write, logs, opinions, commands.
+//! The Lab's inspector tabs: status, Why, writes, log, health matrix and console.
 
 use yew::prelude::*;
 
@@ -17,7 +17,7 @@ const TABS: [(Tab, &str); 6] = [
     (Tab::Console, "tab-console"),
 ];
 
-/// Those tabs that are needed, one of them open.
+/// Renders the tabs that pass `is_needed`, with `open` selected.
 pub(super) fn tabs(s: ViewContext<'_>, open: Tab, is_needed: &dyn Fn(Tab) -> bool) -> Html {
     let tab = |(tab, id): (Tab, &'static str)| {
         html! {
@@ -34,7 +34,7 @@ pub(super) fn tabs(s: ViewContext<'_>, open: Tab, is_needed: &dyn Fn(Tab) -> boo
     html! { <div class="views" role="tablist" aria-label={t!(s.words, "inspector")}>{ for needed.map(tab) }</div> }
 }
 
-/// The tabs and what is open.
+/// Renders the tab bar and the selected panel.
 pub(super) fn inspector(s: ViewContext<'_>) -> Html {
     let page = s.page;
     let is_needed = |tab: Tab| {

@@ -1,4 +1,4 @@
-//! What a key means. Each key has a button; keys in a text field or a list stay there.
+//! Keyboard shortcuts. Each has an equivalent button. Text fields and lists keep their own keys.
 
 use yew::KeyboardEvent;
 
@@ -8,14 +8,14 @@ use crate::{
     source::picture,
 };
 
-/// The message of a key, if it has one now.
+/// Returns the message that a key triggers in the current state, if any.
 pub(super) fn meaning(event: &KeyboardEvent, page: &Page) -> Option<Msg> {
     let is_drill = matches!(page.route, Route::Drills { .. });
-    // Beside its stage, the arrows scroll the page of a drill.
+    // In a drill, arrow keys scroll the page unless a node has the focus.
     if is_drill && platform::attribute_at(event, "data-node").is_none() {
         return None;
     }
-    // A living cluster is only looked at, and so is that of a drill.
+    // The stage is read-only in a drill and for an attached cluster.
     let only_looks = is_drill || page.route == Route::Attach;
     if event.ctrl_key() || event.meta_key() {
         if only_looks {
@@ -35,7 +35,7 @@ pub(super) fn meaning(event: &KeyboardEvent, page: &Page) -> Option<Msg> {
         return Some(Msg::LetGo);
     }
     if !by_hand {
-        // A lesson is led by its buttons; the keys of a clicker turn its pages.
+        // A guided lesson only has shortcuts for paging, as sent by a clicker.
         return Some(Msg::Lesson(match key.as_str() {
             "ArrowLeft" | "PageUp" => LessonMsg::Back,
             "ArrowRight" | "PageDown" if page.lesson.looks_back() => LessonMsg::Forth,

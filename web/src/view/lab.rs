@@ -1,5 +1,4 @@
-//! The lab: the same sheet, with every tool. What is so on the left, below it what can be done, the
-//! cluster where it always was, and time at its foot.
+//! The Lab screen: inspector and actions on the left, stage and timeline on the right.
 
 use yew::prelude::*;
 
@@ -9,7 +8,7 @@ use super::{
 };
 use crate::{model::Tab, t};
 
-/// The lab.
+/// Renders the Lab, or its comparison, embedded or projector variant.
 pub(super) fn lab(s: ViewContext<'_>, canvas: &NodeRef, other: &NodeRef) -> Html {
     if let Some(twin) = s.run.twin() {
         return twins::twins(s, twin, canvas, other);

@@ -24,7 +24,7 @@ struct LabAction {
     key: &'static str,
     text: String,
     msg: Msg,
-    /// Whether it can be done now.
+    /// Whether the button is enabled.
     on: bool,
     breaks: bool,
 }
@@ -39,7 +39,8 @@ impl LabAction {
     }
 }
 
-/// The groups and the powers of the one that is open; or the sentence that waits for more.
+/// Renders the group tabs and the selected group's buttons. An open form or an active tool replaces
+/// them.
 pub(super) fn powers(s: ViewContext<'_>) -> Html {
     let page = s.page;
     if let Some(form) = &s.run.form {
@@ -99,7 +100,7 @@ pub(super) fn powers(s: ViewContext<'_>) -> Html {
     }
 }
 
-/// What a cluster promises, and whether it has kept it so far.
+/// Lists the cluster invariants, and whether each has held so far.
 fn promises(s: ViewContext<'_>) -> Html {
     let line = |promise: Invariant| {
         let broken = s.run.picture.broken.contains(&promise);
@@ -109,7 +110,7 @@ fn promises(s: ViewContext<'_>) -> Html {
     html! { <div class="promises">{ for Invariant::AT_ONCE.into_iter().map(line) }</div> }
 }
 
-/// A promise, and how it stands.
+/// Renders an invariant with its state spelled out.
 pub(super) fn promised(s: ViewContext<'_>, promise: Invariant, kept: InvariantState) -> Html {
     let (w, what) = (s.words, reason::promise(s.words, promise));
     let text = match kept {
@@ -138,7 +139,7 @@ fn line(s: ViewContext<'_>, promise: Invariant, kept: InvariantState, text: Stri
     }
 }
 
-/// A server that dies, stops, is cut off or changes its role.
+/// Renders the reduced set of node actions that lessons offer, plus heal and undo.
 pub(super) fn of_server_basic(s: ViewContext<'_>) -> Html {
     let list = of_server(s)
         .into_iter()
@@ -162,7 +163,7 @@ pub(super) fn of_server_basic(s: ViewContext<'_>) -> Html {
     if s.run.tool != Tool::None {
         return help(s);
     }
-    // The line stays, so that no button moves under the pointer.
+    // Always show this line, so that selecting a node does not shift the buttons.
     let chosen = s.run.selected.map(|host| s.run.picture.port(host).to_string());
     let chosen = match chosen {
         Some(port) => t!(s.words, "chosen-is", port = port),
@@ -180,7 +181,7 @@ fn of_server(s: ViewContext<'_>) -> Vec<LabAction> {
     let w = s.words;
     let machine = s.run.selected.and_then(|h| s.run.picture.hosts.get(usize::from(h.0)));
     let port = machine.map_or_else(String::new, |m| m.port.to_string());
-    // With nobody selected, the next server that is pressed is meant.
+    // Without a selection, the action applies to the next node clicked.
     let up = machine.is_none_or(|m| m.up);
     let did = Msg::Did;
     let replica =
@@ -213,7 +214,7 @@ fn of_server(s: ViewContext<'_>) -> Vec<LabAction> {
         s.run.selected.is_some_and(|h| s.run.picture.cuts.iter().any(|(a, b)| *a == h || *b == h));
     let link = if cut { t!(w, "link-join") } else { t!(w, "link") };
     let hand_over = if replica { t!(w, "take-over") } else { t!(w, "hand-over") };
-    // At the end: once it is pressed, no other power comes to lie under the hand.
+    // This goes last, so that no other button slides under the pointer when it disappears.
     let free_disk = machine.is_some_and(|m| m.disk_full).then(|| {
         LabAction::new("action-free-disk", "", t!(w, "free-disk"), did(QuickAction::FreeDisk), true)
     });
@@ -290,7 +291,7 @@ fn of_programs(s: ViewContext<'_>) -> Vec<LabAction> {
     ]
 }
 
-/// What tests call each of [`SETTINGS`], and the key of what it means.
+/// The test ID of each entry in [`SETTINGS`], which is also the message ID of its description.
 const SETTING_IDS: [&str; 6] =
     ["set-timeout", "set-coverage", "set-reads", "set-barrier", "set-validity", "set-no-failover"];
 
@@ -302,7 +303,7 @@ fn of_settings(s: ViewContext<'_>) -> Vec<LabAction> {
     SETTINGS.iter().enumerate().map(power).collect()
 }
 
-/// What the tool in the hand waits for.
+/// Renders the instructions for the active tool.
 fn help(s: ViewContext<'_>) -> Html {
     let w = s.words;
     let cancel = html! { <button class="main quiet" onclick={s.on(Msg::LetGo)}>{ t!(w, "cancel") }</button> };
@@ -339,10 +340,10 @@ fn help(s: ViewContext<'_>) -> Html {
     }
 }
 
-/// Stands in a sentence where a gap belongs.
+/// Delimits a field placeholder in a formatted message.
 const MARK: char = '\u{1}';
 
-/// A sentence with gaps, in the order of the language.
+/// Renders a form as a sentence with inline fields, in the translation's word order.
 fn sentence(s: ViewContext<'_>, form: &Form) -> Html {
     let w = s.words;
     let gaps = form.gaps(s.page);
@@ -351,7 +352,7 @@ fn sentence(s: ViewContext<'_>, form: &Form) -> Html {
         .enumerate()
         .map(|(at, name)| (name, format!("{MARK}{at}{MARK}").into()))
         .collect();
-    // Only a cluster that has two ways to move slots is asked which one.
+    // The fourth field, the migration method, exists only if the cluster supports two.
     let id = if form.values.len() == 4 { "move-how" } else { form.asks.id() };
     let text = w.say(&format!("form-{id}"), &marks);
     let parts = text.split(MARK).enumerate().map(|(n, part)| {

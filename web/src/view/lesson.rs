@@ -19,16 +19,16 @@ use crate::{
     t,
 };
 
-/// A stretch that is faster than this is said to be shortened.
+/// Playback that is sped up by at least this factor is labelled as shortened.
 const SHORTENED: u64 = 3;
 
-/// More tasks than these stand beside each other, and none of them is the strong one.
+/// With more task buttons than this, they are laid out side by side and none is primary.
 const MANY: usize = 3;
 
-/// More bytes of text than these leave no room for the buttons on a wall, in its usual letters.
+/// The most bytes of text that fit above the buttons on a projector at the normal font size.
 const FULL: usize = 170;
 
-/// Words and stage.
+/// Renders the text column and the stage.
 pub(super) fn sheet(s: ViewContext<'_>, canvas: &NodeRef) -> Html {
     let lesson = &s.page.lesson;
     let Some((player, stop)) = lesson.player.as_ref().zip(lesson.stop()) else {
@@ -67,20 +67,21 @@ pub(super) fn sheet(s: ViewContext<'_>, canvas: &NodeRef) -> Html {
     }
 }
 
-/// What goes otherwise on the reader's servers. Not beside a question: it might answer that.
+/// Lists the facts that differ on the user's server version. Not shown with a question, because
+/// they could reveal the answer.
 fn otherwise(s: ViewContext<'_>, step: &Step, stop: &Stop) -> Html {
     let mut all = texts(step, stop.face);
     all.push(&step.leaves_out);
     versions::otherwise(s, &all)
 }
 
-/// Whether there is so much to read that a wall needs smaller letters.
+/// Whether the screen has so much content that a projector needs a smaller font.
 fn is_full(step: &Step, stop: &Stop) -> bool {
     let length: usize = texts(step, stop.face).iter().map(|text| plain(text).len()).sum();
     length > FULL || !step.doors.is_empty() || !step.command.is_empty()
 }
 
-/// Whether so many buttons stay on the screen that none can be the strong one.
+/// Whether the screen has too many task buttons for one to be primary.
 fn has_many(step: &Step, stop: &Stop) -> bool {
     matches!(stop.face, StopContent::Told)
         && step.deeds.iter().filter(|deed| deed.task.is_some()).count() > MANY
@@ -94,11 +95,11 @@ const fn face_id(face: StopContent) -> &'static str {
     }
 }
 
-/// What is so: one large line, and what leads to it. On the way to something else the old words are gone.
+/// Renders the headline and the text around it. During a transition, interim text replaces them.
 fn told(s: ViewContext<'_>, step: &Step, stop: &Stop) -> Html {
     let say = |text: &Text| spans(s, stop, text);
     let lesson = &s.page.lesson;
-    // Whoever types keeps the task in sight.
+    // After a typed command, keep the task visible.
     let is_pressed = |player: &&Player| !matches!(player.presses().last(), Some(Press::Line(_)));
     if let Some((player, to)) = lesson.player.as_ref().filter(is_pressed).zip(lesson.way_to()) {
         return html! { <h1 class="say" data-testid="meanwhile">{ say(&player.meanwhile(to)) }</h1> };
@@ -139,11 +140,12 @@ fn told(s: ViewContext<'_>, step: &Step, stop: &Stop) -> Html {
         }
         StopContent::Told => {
             let verdict = s.page.lesson.player.as_ref().and_then(|player| player.verdict(stop));
-            // Who took over is news only where elections are known.
+            // Report a takeover only if the lesson shows elections.
             let tells = s.page.lesson.is_free() && s.page.staging.shows(&Layer::Ballot);
             let news = tells.then(|| news(s)).flatten();
             let last = step.told.len().saturating_sub(1);
-            // Whoever has begun to collect needs the room for what the voters say.
+            // Once the user starts on the album, drop the introduction to make space for the
+            // refusals.
             let collects = step.checks.iter().any(|check| check.album) && !stop.done.is_empty();
             let from = if collects { last } else { 0 };
             html! {
@@ -167,7 +169,7 @@ fn told(s: ViewContext<'_>, step: &Step, stop: &Stop) -> Html {
     }
 }
 
-/// What came of the reader's own deeds: who took over last, and what was lost.
+/// Summarises the result of the user's actions: the latest takeover and any lost writes.
 fn news(s: ViewContext<'_>) -> Option<String> {
     let history = s.run.sim.history();
     let mut past = history.marks().iter().filter(|mark| mark.at <= s.run.now()).rev();
@@ -178,13 +180,13 @@ fn news(s: ViewContext<'_>) -> Option<String> {
     Some(format!("{won}{}{}", t!(s.words, "stop"), lost.unwrap_or_default()))
 }
 
-/// Why the command that the reader has just tried failed.
+/// Explains why the user's last command failed.
 pub(super) fn trouble(s: ViewContext<'_>, stop: &Stop) -> Option<String> {
     let answer = s.run.details.talks.last().filter(|_| !stop.done.is_empty())?.answer.as_ref()?;
     console::gloss(s.words, answer)
 }
 
-/// What was said, and what the run says.
+/// Compares the user's quiz answer with the correct one.
 fn outcome(
     s: ViewContext<'_>,
     stop: &Stop,
@@ -195,7 +197,7 @@ fn outcome(
     let w = s.words;
     let words = |at: usize| quiz.choices.get(at).map_or_else(String::new, |it| plain(&it.text));
     let right = right.unwrap_or(choice);
-    // On a wall many have answered, and the one who pressed is none of them.
+    // On a projector the whole class answered, so "As you said" does not apply.
     if right == choice && !s.page.settings.on_wall() {
         return html! { { t!(w, "as-you-said", answer = words(choice)) } };
     }
@@ -210,14 +212,14 @@ fn outcome(
     }
 }
 
-/// Something to bring about, with help if it is wanted.
+/// Renders a task with the hints requested so far.
 fn task(s: ViewContext<'_>, stop: &Stop, check: &Check) -> Option<Html> {
     if !is_task(check) {
         return None;
     }
     let lesson = &s.page.lesson;
     let met = lesson.player.as_ref().is_some_and(|player| player.ticks().contains(&check.id));
-    // Whoever has tried everything once gets the first hint unasked.
+    // Reveal one hint automatically once every task button has been tried.
     let step = lesson.screen()?;
     let mut tasks = (0..).zip(&step.deeds).filter(|(_, deed)| deed.task.is_some()).peekable();
     let tried = tasks.peek().is_some() && tasks.all(|(at, _)| stop.done.contains(&at));
@@ -237,7 +239,7 @@ fn task(s: ViewContext<'_>, stop: &Stop, check: &Check) -> Option<Html> {
     })
 }
 
-/// How long the run still has to go well, or that it did not.
+/// Shows how much longer the check has to hold, or that it failed.
 fn progress(s: ViewContext<'_>, check: &Check) -> Option<Html> {
     let report = s.page.lesson.player.as_ref()?.report(&check.id)?;
     let text = if report.is_missed() {
@@ -251,7 +253,7 @@ fn progress(s: ViewContext<'_>, check: &Check) -> Option<Html> {
     Some(html! { <p class="hint">{ text }</p> })
 }
 
-/// What can be done: the main button first, always in the same place.
+/// Renders the screen's buttons. The primary button comes first and keeps its position.
 fn hand(s: ViewContext<'_>, step: &Step, stop: &Stop) -> Html {
     let (lesson, w) = (&s.page.lesson, s.words);
     let press = |press: Press| Msg::Lesson(LessonMsg::Pressed(press));
@@ -277,7 +279,7 @@ fn hand(s: ViewContext<'_>, step: &Step, stop: &Stop) -> Html {
         let choices = step.quizzes.get(at).map(|quiz| quiz.choices.iter().enumerate());
         let choices: Vec<(usize, &Text)> =
             choices.into_iter().flatten().map(|(n, choice)| (n, &choice.text)).collect();
-        // Where all answers are servers, they wear their shapes; one alone would stand out.
+        // Show node icons only if every choice is a node; a single icon would stand out.
         let servers = choices.iter().all(|(_, text)| server(s, text).is_some());
         return html! { <>{ for choices.iter().map(|(n, text)| answer(s, stop, *n, text, servers)) }</> };
     }
@@ -303,7 +305,7 @@ fn hand(s: ViewContext<'_>, step: &Step, stop: &Stop) -> Html {
     }
     let tasks: Vec<(usize, &ActionButton)> =
         step.deeds.iter().enumerate().filter(|(_, deed)| deed.task.is_some()).collect();
-    // As long as there is something to do here, that is the strong button.
+    // While tasks remain, their buttons are primary.
     let is_busy = lesson.has_work_left();
     let leading = step.deeds.iter().enumerate().find(|(_, deed)| deed.task.is_none());
     html! {
@@ -316,7 +318,7 @@ fn hand(s: ViewContext<'_>, step: &Step, stop: &Stop) -> Html {
                 { main(s, if is_busy { "quiet" } else { "leads" }, if is_busy { t!(w, "leave-open") } else { t!(w, "go-on") }, press(Press::On)) }
             }
             if !tasks.is_empty() && stop.over_ms == 0 && !s.page.settings.still {
-                // Its place is kept, so that the buttons stay where they are after the first press.
+                // Reserve the replay button's space, so that nothing shifts after the first press.
                 <p class="again" aria-hidden="true"><button class="hidden" disabled={true}>{ t!(w, "see-again") }</button></p>
             }
             { see_again(s, stop) }
@@ -325,7 +327,7 @@ fn hand(s: ViewContext<'_>, step: &Step, stop: &Stop) -> Html {
     }
 }
 
-/// The one strong button.
+/// Renders a primary button.
 fn main(s: ViewContext<'_>, class: impl Into<Classes>, label: String, msg: Msg) -> Html {
     html! {
         <button class={classes!("main", class.into())} key="main" data-testid="lesson-main" onclick={s.on(msg)}>{ label }</button>
@@ -344,7 +346,7 @@ fn see_again(s: ViewContext<'_>, stop: &Stop) -> Html {
     }
 }
 
-/// Waiting is shortened, and said.
+/// Renders a note if playback is much faster than simulated time.
 fn shortened(s: ViewContext<'_>, passes_ms: u64, lasts_ms: u64) -> Html {
     if passes_ms < SHORTENED * lasts_ms {
         return Html::default();
@@ -353,12 +355,12 @@ fn shortened(s: ViewContext<'_>, passes_ms: u64, lasts_ms: u64) -> Html {
     html! { <span data-testid="shortened">{ t!(s.words, "shortened", passes = passes, lasts = lasts) }</span> }
 }
 
-/// The server on the stage that these words name.
+/// Returns the node whose port is `text`.
 fn server<'a>(s: ViewContext<'a>, text: &Text) -> Option<&'a NodeGlyph> {
     s.run.scene.by_port(plain(text).parse().ok()?)
 }
 
-/// An answer; servers wear their shape and hue.
+/// Renders a quiz choice, with the node's shape and colour if the choices are nodes.
 fn answer(s: ViewContext<'_>, stop: &Stop, at: usize, text: &Text, servers: bool) -> Html {
     let node = server(s, text).filter(|_| servers);
     let port = node.map(|node| node.port);
@@ -390,7 +392,7 @@ fn answer(s: ViewContext<'_>, stop: &Stop, at: usize, text: &Text, servers: bool
     }
 }
 
-/// A button that does something, with what has to be filled in before.
+/// Renders an action button with its input fields.
 fn deed(s: ViewContext<'_>, at: usize, deed: &ActionButton, strong: bool, done: bool) -> Html {
     let state = &s.page.lesson;
     let value = |blank: usize| {
@@ -405,7 +407,7 @@ fn deed(s: ViewContext<'_>, at: usize, deed: &ActionButton, strong: bool, done: 
         }))
     };
     let label = plain(&deed.label);
-    // What was picked last, as long as this screen is there.
+    // The value most recently picked on this screen.
     let picked = state.player.as_ref().filter(|_| done).and_then(|player| {
         let mut presses = player.presses().iter().rev();
         presses.find_map(|press| match press {
@@ -465,13 +467,13 @@ fn deed(s: ViewContext<'_>, at: usize, deed: &ActionButton, strong: bool, done: 
     html! {
         <div class="deed">
             { for fields }
-            // In a run that is spoiled, a tick would praise what spoiled it.
+            // No tick after a failed check: it would reward the action that caused the failure.
             { main(s, classes!(class, (done && !state.has_missed()).then_some("did")), label, go) }
         </div>
     }
 }
 
-/// The tools and the clock, where they are the reader's.
+/// Renders the node actions and clock controls of a free-play screen.
 fn by_hand(s: ViewContext<'_>) -> Html {
     let (w, playing) = (s.words, s.page.play.playing);
     html! {
@@ -488,7 +490,7 @@ fn by_hand(s: ViewContext<'_>) -> Html {
     }
 }
 
-/// A way on.
+/// Renders a link to the next lesson, the course map or the Lab.
 fn door(s: ViewContext<'_>, stop: &Stop, at: usize, door: &NextLink) -> Html {
     let w = s.words;
     let (to, where_to) = match &door.to {
@@ -514,7 +516,7 @@ fn door(s: ViewContext<'_>, stop: &Stop, at: usize, door: &NextLink) -> Html {
     }
 }
 
-/// Back, and one bar a screen; a tick above what was achieved.
+/// Renders the Back button and one progress bar per screen, ticked if a task was completed there.
 fn foot(s: ViewContext<'_>, stop: &Stop) -> Html {
     let Some(player) = &s.page.lesson.player else { return Html::default() };
     let back = (stop.screen > 0).then(|| html! {
@@ -525,7 +527,7 @@ fn foot(s: ViewContext<'_>, stop: &Stop) -> Html {
     }
     let reached = player.last().screen;
     let bars = player.lesson().screens.iter().enumerate().map(|(at, step)| {
-        // A tick is for something done, not for having been here.
+        // Only tasks earn a tick; visiting a screen does not.
         let mut tasks = step.checks.iter().filter(|check| is_task(check));
         let ticked = tasks.any(|check| player.ticks().contains(&check.id));
         let class = classes!(

@@ -1,4 +1,4 @@
-//! The nodes' logs, merged; each line leads to its moment.
+//! The merged log of all nodes. Clicking a line seeks to its time.
 
 use yew::prelude::*;
 
@@ -10,10 +10,10 @@ use crate::{
     t,
 };
 
-/// So many lines are on the page; earlier ones are reached by going back in time.
+/// The maximum number of lines shown. Rewinding the clock reveals earlier ones.
 const LINES: usize = 200;
 
-/// The merged log.
+/// Renders the Log tab.
 pub(super) fn log(s: ViewContext<'_>) -> Html {
     let w = s.words;
     let filter = |of: Option<slotscope_core::sim::HostIdx>, text: String| {

@@ -1,4 +1,4 @@
-//! The course map: lessons in their parts, with how each stands. No code names a lesson.
+//! The course map: lessons grouped by part, with their progress. No lesson is hard-coded.
 
 use slotscope_tutorial::Entry;
 use yew::prelude::*;
@@ -9,7 +9,7 @@ use crate::{
     platform, t,
 };
 
-/// The map.
+/// Renders the course map.
 pub(super) fn map(s: ViewContext<'_>) -> Html {
     let (entries, w) = (&s.page.map, s.words);
     let mut parts: Vec<u8> = entries.iter().map(|(entry, _)| entry.part).collect();
@@ -26,7 +26,7 @@ pub(super) fn map(s: ViewContext<'_>) -> Html {
     });
     let parts = parts.into_iter().map(|part| {
         let lessons = entries.iter().filter(|(entry, _)| entry.part == part);
-        // A part is as wide as it has lessons; two short ones share a row.
+        // A part's width follows its lesson count, so two short parts share a row.
         let style = format!("--lessons: {}", lessons.clone().count().min(6));
         html! {
             <section class="part" key={part.to_string()} {style}>
@@ -47,7 +47,7 @@ pub(super) fn map(s: ViewContext<'_>) -> Html {
     }
 }
 
-/// Progress, to another browser and from one.
+/// Renders the buttons that export and import progress.
 fn transfer(s: ViewContext<'_>) -> Html {
     let button = |id: &'static str, how: ProgressTransfer| {
         html! { <button data-testid={id} onclick={s.on(Msg::ProgressWanted(how))}>{ s.words.say(id, &[]) }</button> }
@@ -79,7 +79,7 @@ fn cell(s: ViewContext<'_>, entry: &Entry, status: Status) -> Html {
         let bar = |at| classes!((at <= here).then_some("seen"), (at == here).then_some("now"));
         html! { <span class="screens" aria-hidden="true">{ for (0..entry.screens.len()).map(|at| html! { <i class={bar(at)} /> }) }</span> }
     });
-    // Colour comes with learning.
+    // A lesson's picture gets its colours once the lesson is started.
     let class = classes!("cell", (status == Status::New).then_some("later"));
     html! {
         <a

@@ -1,4 +1,4 @@
-//! Who thinks what of whom: a row for each observer.
+//! The health matrix: each node's view of every other node.
 
 use yew::prelude::*;
 
@@ -7,7 +7,7 @@ use slotscope_core::{node::Health, sim::HostIdx};
 use super::{ViewContext, stage::health_id};
 use crate::{model::Msg, scene::id_of, t};
 
-/// Observers by observed.
+/// Renders one row per observer and one column per observed node.
 pub(super) fn matrix(s: ViewContext<'_>) -> Html {
     let w = s.words;
     let head = s.run.picture.hosts.iter().map(|h| html! { <th scope="col">{ h.port }</th> });

@@ -1,4 +1,4 @@
-//! One node's own beliefs, as `CLUSTER NODES` tells them.
+//! One node's state and its view of the cluster, in the style of `CLUSTER NODES`.
 
 use yew::prelude::*;
 
@@ -78,7 +78,7 @@ fn facts(s: ViewContext<'_>, view: &Snapshot) -> Html {
     }
 }
 
-/// A row as `CLUSTER NODES` prints it; ages are told in seconds, since the stage has no wall.
+/// Renders a `CLUSTER NODES` row. Ages replace timestamps, because the simulator has no wall clock.
 pub(super) fn line(s: ViewContext<'_>, view: &Snapshot, peer: &PeerView) -> Html {
     let w = s.words;
     let mut flags: Vec<&str> = Vec::new();

@@ -1,4 +1,4 @@
-//! Cards over the page: the keys, and about this run.
+//! Modal dialogs, such as the keyboard shortcuts, the timeline legend and the run details.
 
 use yew::prelude::*;
 
@@ -8,7 +8,7 @@ use crate::{
     platform, t,
 };
 
-/// Keys and what they do, by message.
+/// Each shortcut with the message ID of its description.
 const KEYS: [(&str, &str); 19] = [
     ("Space", "key-play"),
     ("→ ←", "key-step"),
@@ -31,7 +31,7 @@ const KEYS: [(&str, &str); 19] = [
     ("Esc", "key-escape"),
 ];
 
-/// What lies over the page, if anything.
+/// Renders the open dialog, if any.
 pub(super) fn overlay(s: ViewContext<'_>) -> Html {
     let (title, id, body) = match s.page.overlay {
         None => return Html::default(),
@@ -73,7 +73,7 @@ pub(super) fn overlay(s: ViewContext<'_>) -> Html {
     }
 }
 
-/// The signs on the line of time, as they look there.
+/// The kinds of timeline mark in the legend. Each is also a CSS class.
 const SIGNS: [&str; 11] = [
     "action", "pfail", "fail", "election", "elected", "demoted", "serving", "epoch", "client",
     "lost", "broken",
@@ -94,7 +94,7 @@ fn keys(s: ViewContext<'_>) -> Html {
     html! { <dl class="keys">{ for rows }</dl> }
 }
 
-/// Steps with real servers; a test has typed every line of them.
+/// Renders the steps for repeating the lesson on real servers. Tests run all of these commands.
 fn hands(s: ViewContext<'_>) -> Html {
     let lesson = s.page.lesson.player.as_ref().map(slotscope_tutorial::Player::lesson);
     let steps = lesson.into_iter().flat_map(|lesson| &lesson.hands).map(|step| {
@@ -111,7 +111,7 @@ fn hands(s: ViewContext<'_>) -> Html {
     html! { <><p>{ t!(s.words, "by-hand-about") }</p><ol class="hands">{ for steps }</ol></> }
 }
 
-/// A button that opens a file which the page has saved; `id` is also the key of its words.
+/// Renders a button that opens a `.slotscope` file. `id` is both its test ID and its message ID.
 pub(super) fn opener(s: ViewContext<'_>, id: &'static str, opened: fn(String) -> Msg) -> Html {
     let link = s.link.clone();
     let open = Callback::from(move |e: yew::Event| {

@@ -1,5 +1,4 @@
-//! Somebody's own cluster: the command that prints it, the field that takes what it printed, and what was
-//! understood of that.
+//! The form that imports the user's own cluster from pasted `CLUSTER NODES` output.
 
 use std::cell::RefCell;
 
@@ -16,7 +15,7 @@ use crate::{
     platform, t,
 };
 
-/// The form in place of the powers.
+/// Renders the form, which replaces the action buttons.
 pub(super) fn own(s: ViewContext<'_>, form: &Form) -> Html {
     let w = s.words;
     let text = form.values.first().cloned().unwrap_or_default();
@@ -58,8 +57,8 @@ pub(super) fn own(s: ViewContext<'_>, form: &Form) -> Html {
     }
 }
 
-/// The first line for a text. The last one is kept: the form is drawn again while the cluster behind it runs,
-/// and a paste can have thousands of nodes.
+/// Returns the cluster status for a paste. The last result is cached, because the form re-renders
+/// while the simulation runs and a paste can have thousands of nodes.
 fn status(text: &str, lang: Lang) -> Option<Status> {
     thread_local! {
         static LAST: RefCell<(String, Lang, Option<Status>)> = RefCell::default();

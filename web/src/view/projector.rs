@@ -11,7 +11,7 @@ use crate::{
     t,
 };
 
-/// The screen.
+/// Renders the projector screen.
 pub(super) fn wall(s: ViewContext<'_>, canvas: &NodeRef) -> Html {
     let (lead, said) = says(s);
     html! {
@@ -29,14 +29,14 @@ pub(super) fn wall(s: ViewContext<'_>, canvas: &NodeRef) -> Html {
     }
 }
 
-/// What the moment is about in one sentence, and a smaller one before it.
+/// Returns the optional secondary sentence and the headline for the current time.
 pub(super) fn says(s: ViewContext<'_>) -> (Option<String>, String) {
     let history = s.run.sim.history();
     let here = |mark: &Mark| mark.at == s.run.now() && mark.kind != MarkKind::Serving;
     let mark = history.news().into_iter().find(here);
     let told = mark.and_then(|mark| Some(tell(s, mark.kind, history.item(mark.seq)?)));
     let whole = || status::of_cluster(s);
-    // When nothing more happens by itself, what came of it is the news.
+    // Once the cluster has settled, its status becomes the headline.
     let is_over = matches!(&s.run.coming, Some(NextPress::Deed(_)));
     let is_calm = matches!(&s.run.coming, Some(NextPress::Deed(Action::Kill(_))));
     let cost = if is_calm { summary(s) } else { None };
@@ -49,7 +49,7 @@ pub(super) fn says(s: ViewContext<'_>) -> (Option<String>, String) {
     }
 }
 
-/// A sentence for the last row, and a smaller one for what it leads to.
+/// Returns a short headline for an event, and an optional note on its consequences.
 fn tell(s: ViewContext<'_>, kind: MarkKind, record: &Record) -> (String, Option<String>) {
     let (w, picture) = (s.words, &s.run.picture);
     let id = match &record.what {
@@ -72,14 +72,14 @@ fn tell(s: ViewContext<'_>, kind: MarkKind, record: &Record) -> (String, Option<
     (text("wall-say").unwrap_or_else(|| reason::record(w, picture, record)), text("wall"))
 }
 
-/// What an outage has cost, once it is over.
+/// Summarises the duration and lost writes of a finished outage.
 fn summary(s: ViewContext<'_>) -> Option<String> {
     let (first, last) = s.run.sim.history().outage(0, s.run.now())?;
     let lost: u64 = s.run.picture.ledgers.iter().map(|app| app.lost).sum();
     Some(t!(s.words, "wall-summary", seconds = seconds(last.ms_since(first)), lost = lost))
 }
 
-/// What the key that goes on does now.
+/// Renders the button that shows what the clicker's forward key will do.
 fn press(s: ViewContext<'_>) -> Html {
     let page = s.page;
     let text = page.main_button_label(s.words).unwrap_or_default();

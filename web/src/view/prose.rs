@@ -1,4 +1,4 @@
-//! The sentences of a lesson as HTML: marked words, numbers of the run, and where Chinese may break.
+//! Renders lesson text as HTML: glossary terms, values from the run, and Chinese line breaks.
 
 use slotscope_tutorial::{Span, Stop, Text};
 use yew::prelude::*;
@@ -6,7 +6,7 @@ use yew::prelude::*;
 use super::{ViewContext, versions};
 use crate::{i18n::Script, platform};
 
-/// Running text. Chinese breaks after punctuation: each clause is one piece.
+/// Renders inline text. Chinese gets one element per clause, so that lines break after punctuation.
 pub(super) fn spans(s: ViewContext<'_>, stop: &Stop, text: &Text) -> Html {
     if s.page.settings.lang.script() != Script::Han {
         return html! { <>{ for text.iter().map(|one| span(s, stop, one)) }</> };
@@ -23,7 +23,7 @@ pub(super) fn spans(s: ViewContext<'_>, stop: &Stop, text: &Text) -> Html {
         };
         let mut rest = text.as_str();
         while !rest.is_empty() {
-            // A closing mark stays with what it closes.
+            // Keep closing brackets and quotes with the preceding clause.
             let closing = rest.len() - rest.trim_start_matches(['」', '』', '）']).len();
             if is_over && closing == 0 {
                 clauses.push(Vec::new());
@@ -43,7 +43,7 @@ pub(super) fn spans(s: ViewContext<'_>, stop: &Stop, text: &Text) -> Html {
     html! { <>{ for clauses.into_iter().map(|clause| html! { <span class="clause">{ for clause }</span> }) }</> }
 }
 
-/// A second press on a marked word, or one on its note, closes the note.
+/// Closes a term's tooltip when the focused term or the tooltip is clicked.
 #[expect(clippy::needless_pass_by_value, reason = "yew hands over its events")]
 pub(super) fn close(event: MouseEvent) {
     if platform::blur(".word:focus:hover") {
@@ -54,13 +54,13 @@ pub(super) fn close(event: MouseEvent) {
 fn span(s: ViewContext<'_>, stop: &Stop, span: &Span) -> Html {
     match span {
         Span::Text { text } => html! { { text.clone() } },
-        // A name is read at once; a long command has to break somewhere.
+        // Keep short code on one line; long commands must be able to wrap.
         Span::Code { text } => {
             html! { <code class={(text.len() <= 20).then_some("whole")}>{ text.clone() }</code> }
         }
         Span::Emphasis { text } => html! { <b>{ text.clone() }</b> },
         Span::Term { text, line, .. } => {
-            // Below what a word means stands what of that depends on the version.
+            // The definition is followed by one bullet per version-specific line.
             let lines: Vec<String> = line.split("\n• ").map(Into::into).collect();
             let facts = versions::among(s, &lines);
             html! {
@@ -70,7 +70,7 @@ fn span(s: ViewContext<'_>, stop: &Stop, span: &Span) -> Html {
             }
         }
         Span::Fact { id, text, lines } => {
-            // Until the facts have come, and if they never do, the lesson's own lines stand there.
+            // Fall back to the lesson's own lines while the version facts are not loaded.
             let (line, facts) = (format!("• {}", lines.join("\n• ")), versions::among(s, lines));
             html! {
                 <span class="word fact" tabindex="0" onmousedown={close} data-testid="fact" data-fact={id.clone()} aria-label={format!("{text}: {line}")} data-line={facts.is_empty().then_some(line)}>

@@ -1,4 +1,4 @@
-//! The shelf of ready situations: each with what to watch for, and a question.
+//! The catalogue of prepared situations, each with something to watch for and a question.
 
 use slotscope_core::config::Version;
 use slotscope_tutorial::Situation;
@@ -7,9 +7,9 @@ use yew::prelude::*;
 use super::{ViewContext, versions};
 use crate::{i18n::reason, model::Msg, source::sim::like_of, t};
 
-/// The shelf.
+/// Renders the catalogue.
 pub(super) fn situations(s: ViewContext<'_>) -> Html {
-    // Whoever comes back goes on where they were.
+    // Mark the current situation, so that a returning user continues from there.
     let chosen = s.run.situation.as_ref().map(|one| &one.id);
     let rule = |(at, one): (usize, &Situation)| {
         let guard = &one.rule.as_ref()?.guard;

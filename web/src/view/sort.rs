@@ -1,5 +1,4 @@
-//! Facts that are sorted into two columns: the heads of the columns are the answers, and what was sorted
-//! stands below them.
+//! The sorting quiz: the two column headers are the answer buttons, and sorted facts appear below.
 
 use slotscope_tutorial::{Press, Quiz, Screen as Step, Span, Text, plain};
 use yew::prelude::*;
@@ -10,14 +9,14 @@ use crate::{
     t,
 };
 
-/// Why a fact does not belong where it was put.
+/// Explains why a fact belongs in the other column.
 pub(super) fn why(s: ViewContext<'_>, quiz: &Quiz) -> Vec<Text> {
     let wrong = quiz.choices.iter().find(|choice| !choice.right);
     let no = [Span::Emphasis { text: t!(s.words, "other-column") }];
     wrong.map(|choice| [&no[..], &choice.why].concat()).into_iter().collect()
 }
 
-/// Both columns, with the facts before the present one; none is present once all are sorted.
+/// Renders both columns with the facts before index `at`, or with all facts if it is `None`.
 pub(super) fn columns(s: ViewContext<'_>, step: &Step, at: Option<usize>) -> Html {
     let Some(first) = step.quizzes.first() else { return Html::default() };
     let sorted = |column: usize| {

@@ -1,4 +1,4 @@
-//! The status of the cluster or of the selected server in one large line, with what led to it.
+//! The status panel: a headline about the cluster or the selected node, and recent events.
 
 use slotscope_core::sim::{HostIdx, What};
 use slotscope_tutorial::Situation;
@@ -12,14 +12,14 @@ use crate::{
     t,
 };
 
-/// Moments that find room.
+/// The maximum number of recent events shown.
 const NEWS: usize = 5;
 
-/// The panel.
+/// Renders the status panel.
 pub(super) fn now(s: ViewContext<'_>) -> Html {
     let page = s.page;
     let selected = s.run.selected.and_then(|host| s.run.scene.node(host)).filter(|node| !node.gone);
-    // When nobody is served, that is what matters, whatever is selected.
+    // A cluster-wide outage takes priority over the selected node.
     let (text, also) = match selected {
         Some(node) if s.run.scene.is_closed() => (of_cluster(s), Some(of_node(s, node))),
         Some(node) => (of_node(s, node), None),
@@ -30,7 +30,8 @@ pub(super) fn now(s: ViewContext<'_>) -> Html {
             if let Some(node) = selected { { node_card::node_card(s, node.host) } }
             else if !opens(s) { { news(s) } }
             { for s.run.situation.as_ref().map(|one| situation(s, one)) }
-            // Where a story has just told it, the same once more would only push it away.
+            // Hide the status while the story is shown: it would repeat the story and push it out
+            // of view.
             <p class={if opens(s) && selected.is_none() { "unseen" } else { "say" }} data-testid="now" aria-live="polite">{ sentence(s, &text) }</p>
             { for also.map(|text| html! { <p class="aside">{ text }</p> }) }
             { for full_disks(s).map(|text| html! { <p class="aside" data-testid="disk-full">{ text }</p> }) }
@@ -49,13 +50,14 @@ pub(super) fn now(s: ViewContext<'_>) -> Html {
     }
 }
 
-/// Whether a ready situation stands as it opened: nothing has happened since.
+/// Whether a situation is loaded and still paused at its start.
 pub(super) fn opens(s: ViewContext<'_>) -> bool {
     let page = s.page;
     s.run.situation.as_ref().is_some_and(|one| !page.play.playing && s.run.now() <= one.at)
 }
 
-/// What a ready situation is about. First what one sees and how to go on, then what to look at.
+/// Renders a situation's question and what to watch for. At the start, adds its story and play
+/// button.
 fn situation(s: ViewContext<'_>, one: &Situation) -> Html {
     let tells = opens(s) || one.watch.is_empty();
     html! {
@@ -66,7 +68,7 @@ fn situation(s: ViewContext<'_>, one: &Situation) -> Html {
                 <p class="aside" data-testid="watch"><b>{ t!(s.words, "watch-for") }</b>{ one.watch.clone() }</p>
             }
             <p class="ask">{ one.question.clone() }</p>
-            // What is so on other versions would answer the question.
+            // At the start, the version facts would reveal the answer.
             if !opens(s) { { versions::block(s, &versions::among(s, &one.versions)) } }
             if opens(s) { { begin(s) } }
             { for explain::facts(s) }
@@ -74,7 +76,7 @@ fn situation(s: ViewContext<'_>, one: &Situation) -> Html {
     }
 }
 
-/// The button that lets a ready situation go on.
+/// Renders the button that starts a situation.
 pub(super) fn begin(s: ViewContext<'_>) -> Html {
     html! {
         <button class="main begin" data-testid="begin" onclick={s.on(Msg::Clock(ClockMsg::Play))}>
@@ -83,7 +85,7 @@ pub(super) fn begin(s: ViewContext<'_>) -> Html {
     }
 }
 
-/// Whose disk is full.
+/// Names the nodes whose disk is full, if any.
 fn full_disks(s: ViewContext<'_>) -> Option<String> {
     let full = s.run.picture.hosts.iter().filter(|machine| machine.disk_full && !machine.gone);
     let ports: Vec<String> = full.map(|machine| machine.port.to_string()).collect();
@@ -91,7 +93,7 @@ fn full_disks(s: ViewContext<'_>) -> Option<String> {
         .then(|| t!(s.words, "now-disk-full", ports = ports.join(&t!(s.words, "list"))))
 }
 
-/// What a lesson sent its reader here for, and the way back.
+/// Renders the task that a lesson set for the Lab, with a link back.
 pub(super) fn lab_task(s: ViewContext<'_>) -> Option<Html> {
     let lesson = &s.page.lesson;
     let lab_task = s.run.lab_task.as_ref()?;
@@ -110,7 +112,7 @@ pub(super) fn lab_task(s: ViewContext<'_>) -> Option<Html> {
     })
 }
 
-/// The way back to the lesson that the reader was in last.
+/// Renders a link to the most recent lesson.
 pub(super) fn back(s: ViewContext<'_>) -> Option<Html> {
     let id = &s.page.lesson.player.as_ref()?.lesson().id;
     (id != STORY).then(|| html! {
@@ -118,7 +120,7 @@ pub(super) fn back(s: ViewContext<'_>) -> Option<Html> {
     })
 }
 
-/// What the server said to what was done last, if it said no.
+/// Renders the error reply to the last action, if any.
 fn refusal(s: ViewContext<'_>) -> Option<Html> {
     let past = s.run.sim.history().until(s.run.now()).iter().rev();
     let answer =
@@ -132,7 +134,7 @@ fn refusal(s: ViewContext<'_>) -> Option<Html> {
     )
 }
 
-/// What led here, newest last; a press goes there.
+/// Lists recent events, newest last. Clicking one seeks to it.
 pub(super) fn news(s: ViewContext<'_>) -> Html {
     let (history, now) = (s.run.sim.history(), s.run.now());
     let news = history.news();
@@ -152,7 +154,7 @@ pub(super) fn news(s: ViewContext<'_>) -> Html {
     html! { <ol class="news" aria-label={t!(s.words, "news")}>{ for rows }</ol> }
 }
 
-/// Slots of one owner, as a person says them.
+/// Describes a node's slots: as a range if they are contiguous, otherwise as a count.
 fn slots_of(s: ViewContext<'_>, host: HostIdx) -> String {
     let owned: Vec<&Segment> =
         s.run.scene.ruler.iter().filter(|piece| piece.owner == Some(host)).collect();
@@ -163,13 +165,13 @@ fn slots_of(s: ViewContext<'_>, host: HostIdx) -> String {
     }
 }
 
-/// About the server that was clicked.
+/// Describes the selected node, if any.
 pub(super) fn of_selected(s: ViewContext<'_>) -> Option<String> {
     let node = s.run.selected.and_then(|host| s.run.scene.node(host));
     node.filter(|node| !node.gone).map(|node| of_node(s, node))
 }
 
-/// Who has taken the slots of a dead master.
+/// Returns the node that took over a dead master's slots.
 pub(super) fn heir<'a>(s: ViewContext<'a>, dead: &NodeGlyph) -> Option<&'a NodeGlyph> {
     let was_master = !dead.up && !matches!(dead.role, Role::Voter | Role::Replica);
     let is_heir = |other: &&NodeGlyph| {
@@ -230,10 +232,10 @@ fn of_node(s: ViewContext<'_>, node: &NodeGlyph) -> String {
     }
 }
 
-/// Why nobody is served comes first; then who is missing; else how it is built.
+/// Describes the cluster: the cause of an outage, or else a missing master, or else its size.
 pub(super) fn of_cluster(s: ViewContext<'_>) -> String {
     let (w, scene) = (s.words, &s.run.scene);
-    // Who belongs to no cluster serves nobody, and nobody misses it.
+    // Ignore nodes that have not joined the cluster.
     let outside = |node: &NodeGlyph| {
         scene.voters > 0 && node.role == Role::Empty && is_stranger(&s.run.picture, node.host)
     };
@@ -269,7 +271,8 @@ pub(super) fn of_cluster(s: ViewContext<'_>) -> String {
         return t!(w, "now-some-closed", n = closed);
     }
     if let Some(dead) = dead {
-        // By default one slot without a master stops everybody, as soon as they know.
+        // With `cluster-require-full-coverage`, all nodes stop serving once they detect the
+        // failure.
         let stops = s.run.picture.views.iter().flatten().any(|view| view.serving.full_coverage);
         let what = match (is_lost(dead), stops) {
             (true, true) => "now-missing-soon",

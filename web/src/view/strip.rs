@@ -1,4 +1,5 @@
-//! Lanes above the line of time: one for each server, with the messages that changed something.
+//! The sequence diagram above the timeline: one lane per node, with the messages that had an
+//! effect.
 
 use yew::prelude::*;
 
@@ -11,16 +12,16 @@ use crate::{
     t,
 };
 
-/// So many names stand below one another.
+/// The maximum number of lane labels.
 const LABELS: usize = 10;
 
-/// The strip.
+/// Renders the lanes for the time range `from..=to`, in milliseconds.
 pub(super) fn strip(s: ViewContext<'_>, from: u64, to: u64) -> Html {
     let lanes = s.run.picture.hosts.len().max(1);
     let strip = strip::build(s.run.sim.history(), s.run.picture.now, lanes, (from, to));
     let step = 100.0 / f64::from(u32::try_from(lanes).unwrap_or(1));
     let y = |lane: usize| (f64::from(u32::try_from(lane).unwrap_or(0)) + 0.5) * step;
-    // Of what lies ahead only what was seen already is drawn.
+    // Extend the lanes past the current time only if the run has been rewound.
     let reach = if s.run.sim.end() > s.run.picture.now { 1000 } else { strip.now_x }.to_string();
     let lane_lines = (0..lanes).map(|lane| {
         let (y, hue) = (y(lane).to_string(), shard_of(s, lane));
@@ -55,7 +56,7 @@ pub(super) fn strip(s: ViewContext<'_>, from: u64, to: u64) -> Html {
             />
         }
     });
-    // Of many lanes as many have a name as there is room for.
+    // With many lanes, label only every nth one.
     let one_in = lanes.div_ceil(LABELS);
     let named = s.run.picture.hosts.iter().enumerate().step_by(one_in);
     let labels = named.map(|(n, host)| {

@@ -1,5 +1,5 @@
-//! What the reader's deeds would be in a terminal: below the button that was pressed, with what the
-//! servers say. Beside a task it can be typed into.
+//! The lesson terminal, which shows the commands behind each button and their replies. On task
+//! screens it also accepts input.
 
 use slotscope_tutorial::{Layer, Player, Press, Screen as Step, Stop};
 use yew::prelude::*;
@@ -15,10 +15,10 @@ use crate::{
     t,
 };
 
-/// Lines of an answer that find room.
+/// The maximum number of lines shown per reply.
 const ANSWER_LINES: usize = 3;
 
-/// The line below the terminal, where one can be typed.
+/// Renders the input line, if the screen accepts commands.
 pub(super) fn entry(s: ViewContext<'_>) -> Html {
     let lesson = &s.page.lesson;
     let is_shown = s.page.staging.shows(&Layer::Shell) && !s.page.settings.on_wall();
@@ -56,7 +56,8 @@ pub(super) fn entry(s: ViewContext<'_>) -> Html {
     }
 }
 
-/// The lines that were typed since the last button, with what they printed; `None` if a button led here.
+/// Renders the commands typed since the last button press, with their output. `None` if there are
+/// none.
 fn transcript(s: ViewContext<'_>) -> Option<Html> {
     let lesson = &s.page.lesson;
     let (presses, to) =
@@ -74,13 +75,13 @@ fn row(line: &str, said: String) -> Html {
     html! { <><b>{ "$" }{ for line.split(' ').map(whole) }</b>{ said }</> }
 }
 
-/// The terminal of a stop, or of the one that is being gone to. Where there are tasks it is there
-/// before the first line: buttons do not move under a finger.
+/// Renders the terminal for `stop`, or for the next stop during a transition. Task screens show it
+/// even when empty, so that the buttons do not shift.
 pub(super) fn terminal(s: ViewContext<'_>, step: &Step, stop: &Stop) -> Html {
     let next = s.page.lesson.next_stop();
     let stop = next.unwrap_or(stop);
-    // On a wall there is room for one sentence and one button, and at the end for the doors. Only whoever
-    // asks one server after the other has to see their answers there, too.
+    // The last screen needs the space for its links. A projector has no space either, so it shows
+    // the terminal only for tasks that query nodes one by one.
     let asks = step.deeds.iter().any(|deed| deed.task.is_some() && !deed.blanks.is_empty());
     let is_shown = s.page.staging.shows(&Layer::Shell) && (asks || !s.page.settings.on_wall());
     if !is_shown || !step.doors.is_empty() {
@@ -88,7 +89,7 @@ pub(super) fn terminal(s: ViewContext<'_>, step: &Step, stop: &Stop) -> Html {
     }
     let has_tasks = step.deeds.iter().any(|deed| deed.task.is_some());
     if stop.typed.is_empty() {
-        // Where nothing is typed for what the buttons do, nothing will come.
+        // Show the placeholder only if some button runs a command.
         let types = |act: &String| act.starts_with("command ");
         let mut tasks = step.deeds.iter().filter(|deed| deed.task.is_some());
         let says = tasks.any(|deed| !deed.lines.is_empty() || deed.acts.iter().any(types));
@@ -97,12 +98,12 @@ pub(super) fn terminal(s: ViewContext<'_>, step: &Step, stop: &Stop) -> Html {
         };
     }
     let talks = &s.run.details.talks;
-    // One line may stand for many commands: then their answers are not its answer.
+    // One line can expand to many commands, in which case replies cannot be matched by index.
     let answers = talks.len() == stop.typed.len();
     let lines = stop.typed.iter().enumerate().map(|(at, line)| {
         let same = |talk: &&CommandExchange| line.ends_with(&talk.words.join(" "));
         let talk = if answers { talks.get(at) } else { talks.iter().rev().find(same) };
-        // A pipe through grep shows what it would.
+        // Emulate `| grep`.
         let wanted = line.split_once("| grep ").map_or("", |(_, wanted)| wanted);
         let said = talk.and_then(|talk| talk.answer.as_deref()).unwrap_or_default();
         let said = said.lines().filter(|line| line.contains(wanted)).take(ANSWER_LINES);
@@ -113,12 +114,12 @@ pub(super) fn terminal(s: ViewContext<'_>, step: &Step, stop: &Stop) -> Html {
     html! { <pre {class} tabindex="0" data-testid="terminal">{ lines }</pre> }
 }
 
-/// A word of a line to type: an option that breaks after a dash would be typed with a gap.
+/// Renders an argument that cannot wrap. A line break after a dash would look like a space.
 pub(super) fn whole(word: &str) -> Html {
     html! { <>{ " " }<span class="typed-word">{ word.to_owned() }</span></> }
 }
 
-/// At the end: all lines of the lesson, to take away.
+/// Renders the button on the last screen that copies all of the lesson's commands.
 pub(super) fn copy(s: ViewContext<'_>, player: &Player) -> Html {
     let lines = player.typed().len();
     if lines == 0 || !s.page.staging.shows(&Layer::Shell) {

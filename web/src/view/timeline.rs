@@ -1,4 +1,4 @@
-//! Time: what moves the clock, the line from the beginning of the run to its end, and its futures.
+//! The playback controls, the timeline and the branch selector.
 
 use yew::prelude::*;
 
@@ -21,12 +21,12 @@ use crate::{
     t,
 };
 
-/// The line is drawn in thousandths.
+/// The width of the timeline in drawing units.
 const WIDE: u64 = 1000;
-/// Marks nearer to each other than this cover each other: the heavier one is shown on top.
+/// Marks closer than this overlap, and the more important one is drawn on top.
 const SIDE_BY_SIDE: u64 = 14;
 
-/// Start, back, play, step, next, speed; undo and redo.
+/// Renders the playback controls, with undo and redo.
 pub(super) fn transport(s: ViewContext<'_>) -> Html {
     let (page, w) = (s.page, s.words);
     let button =
@@ -72,7 +72,7 @@ pub(super) fn transport(s: ViewContext<'_>) -> Html {
     }
 }
 
-/// A sign of the transport.
+/// Renders a playback icon from an SVG path.
 pub(super) fn icon(path: &'static str) -> Html {
     html! {
         <svg class="sign" viewBox="0 0 20 20" width="20" height="20" aria-hidden="true"><path d={path} /></svg>
@@ -95,7 +95,7 @@ fn speed(s: ViewContext<'_>) -> Html {
         "0.5" => "½×".to_string(),
         _ => format!("{id}×"),
     };
-    // What the automatic tempo does just now.
+    // The automatic option's label includes its current speed.
     let mut auto = t!(s.words, "speed-auto");
     let now = FIXED.iter().find(|(_, speed)| (speed - s.page.play.tempo.speed).abs() < 0.001);
     if let (Speed::Auto, Some((id, _))) = (chosen, now.filter(|(id, _)| *id != "1")) {
@@ -109,7 +109,7 @@ fn speed(s: ViewContext<'_>) -> Html {
     }
 }
 
-/// What the automatic tempo does and why.
+/// Describes the current automatic speed and the reason for it.
 fn tempo(s: ViewContext<'_>) -> String {
     let (tempo, w) = (s.page.play.tempo, s.words);
     let speed = match FIXED.iter().find(|f| (f.1 - tempo.speed).abs() < 0.001) {
@@ -130,7 +130,7 @@ fn tempo(s: ViewContext<'_>) -> String {
     }
 }
 
-/// The futures of this run, each one click away.
+/// Renders one button per branch of the run.
 pub(super) fn futures(s: ViewContext<'_>) -> Html {
     let mut all = s.run.branches.all(&s.run.sim);
     let beside = s.run.other().filter(|_| s.run.twin().is_none());
@@ -169,16 +169,16 @@ pub(super) fn futures(s: ViewContext<'_>) -> Html {
     }
 }
 
-/// In what futures differ beside what was done.
+/// The ways in which a set of branches differ, which determine their labels.
 #[derive(Clone, Copy)]
 pub(super) struct Apart {
-    /// They are clusters of different sizes.
+    /// The clusters have different sizes.
     pub sized: bool,
-    /// One of them lacks a rule.
+    /// Some branch has a rule disabled.
     pub ruled: bool,
-    /// In one of them something was not done: the first one is what did happen.
+    /// Some branch omits an action, so the first branch is the original run.
     pub changed: bool,
-    /// They behave like different servers.
+    /// The branches simulate different server versions.
     pub versioned: bool,
 }
 
@@ -195,7 +195,7 @@ impl Apart {
     }
 }
 
-/// What makes a future another one.
+/// Returns a label that distinguishes a branch from the others.
 pub(super) fn name(s: ViewContext<'_>, sim: &Sim, origin: &Origin, apart: Apart) -> String {
     let what = what_of(s, sim, origin, apart);
     if !apart.versioned {
@@ -204,20 +204,20 @@ pub(super) fn name(s: ViewContext<'_>, sim: &Sim, origin: &Origin, apart: Apart)
     format!("{} · {what}", versions::name(s, like_of(sim.world().plan())))
 }
 
-/// The same but for its version.
+/// Returns a branch's label without the version.
 fn what_of(s: ViewContext<'_>, sim: &Sim, origin: &Origin, apart: Apart) -> String {
     let Apart { sized, ruled, changed, .. } = apart;
     if changed && origin.parted == Instant::ZERO {
         return t!(s.words, "future-first");
     }
-    // What its reader did by hand keeps its name.
+    // Branches that the user forked later are still named after their action.
     if ruled && origin.parted == Instant::ZERO {
         return match picture::without(sim.world().plan()) {
             Some(guard) => t!(s.words, "future-no-rule", rule = reason::rule(s.words, &guard)),
             None => t!(s.words, "future-rules"),
         };
     }
-    // Each run has machines of its own.
+    // Host indices are specific to each branch.
     let tell = |deed| reason::act(s.words, &Picture::of(sim.world()), deed);
     let without = origin.without.as_ref();
     let without = without.map(|deed| t!(s.words, "future-without", what = tell(deed)));
@@ -234,12 +234,12 @@ fn what_of(s: ViewContext<'_>, sim: &Sim, origin: &Origin, apart: Apart) -> Stri
     });
     let lost: u64 = (0..sim.world().apps()).filter_map(|n| Some(sim.world().ledger(n)?.lost)).sum();
     let lost = (lost > 0).then(|| t!(w, "app-lost", n = lost));
-    // What tells them apart comes first: buttons are cut short.
+    // The distinguishing part comes first, because long labels are truncated.
     deed.into_iter().chain(lost).chain(size).collect::<Vec<_>>().join(" · ")
 }
 
-/// The line of time below the stage, as wide as the slots: writes, marks, the present. All that has
-/// to do with time has this one scale.
+/// Renders the timeline below the stage, as wide as the slot bar. Writes, marks, lanes and the
+/// playhead share one scale.
 pub(super) fn timeline(s: ViewContext<'_>) -> Html {
     let (page, w) = (s.page, s.words);
     let now = s.run.picture.now;
@@ -278,7 +278,7 @@ pub(super) fn timeline(s: ViewContext<'_>) -> Html {
         let ms = n * step;
         let x = (ms - from) * WIDE / span;
         let text = if n % 2 == 0 || span / step <= 5 { seconds(ms) } else { String::new() };
-        // The present takes the place of a number near to it; only the style knows what is near, in pixels.
+        // The playhead label hides nearby tick labels. That depends on pixels, so CSS decides.
         let style = format!("{};--apart:{}", left(x), x.abs_diff(place(now)));
         html! { <i {style}>{ text }</i> }
     });
@@ -326,14 +326,14 @@ pub(super) fn timeline(s: ViewContext<'_>) -> Html {
     }
 }
 
-/// A round distance between two ticks, in ms: about ten of them.
+/// Returns a round tick interval in milliseconds that gives at most about ten ticks.
 fn step(span: u64) -> u64 {
     const STEPS: [u64; 12] =
         [100, 200, 500, 1000, 2000, 5000, 10_000, 20_000, 30_000, 60_000, 120_000, 300_000];
     STEPS.into_iter().find(|step| span / step <= 10).unwrap_or(600_000)
 }
 
-/// Marks on the line; of those that would cover each other the heaviest is not covered.
+/// Returns the marks in range, each with whether a more important mark covers it.
 fn marks(
     s: ViewContext<'_>,
     from: u64,
@@ -351,12 +351,12 @@ fn marks(
         let high = marks[at + 1..].iter().take_while(|m| near(m));
         marks[at].1 = low.chain(high).any(|(other, _)| rank(other) > rank(&marks[at].0));
     }
-    // The one on top is drawn last.
+    // Draw uncovered marks last, so that they are on top.
     marks.sort_by_key(|(mark, covered)| (!covered, mark.seq));
     marks
 }
 
-/// The share of futures that end badly, as high as the line when all do.
+/// Plots the fraction of sampled futures that end badly. Full height means all of them.
 fn forecast(
     outlook: Option<&Forecaster>,
     class: &'static str,
@@ -370,12 +370,12 @@ fn forecast(
     html! { <path class={classes!("doom", class)} d={path} data-testid="doomed" data-until-ms={until} /> }
 }
 
-/// Writes of all programs: one tick for each, failed ones longer.
+/// Draws a tick for each client write. Failed writes get longer ticks.
 fn writes(s: ViewContext<'_>, from: u64, to: u64, place: &dyn Fn(Instant) -> u64) -> Html {
     let items = s.run.sim.history().items();
     let first = items.partition_point(|record| record.at.as_millis() < from);
     let last = items.partition_point(|record| record.at.as_millis() <= to);
-    // One tick for each thousandth of the line: what is worst there.
+    // Keep only the worst outcome at each x position.
     let mut worst = vec![0_u8; usize::try_from(WIDE).unwrap_or(0) + 1];
     for record in &items[first..last.max(first)] {
         let What::Client { event, .. } = &record.what else { continue };

@@ -1,4 +1,4 @@
-//! One run under two versions, side by side. The hand stays where it is in the lab, and does everything to both.
+//! One run under two server versions, side by side. Every action applies to both.
 
 use slotscope_core::config::Version;
 use slotscope_tutorial::Situation;
@@ -13,10 +13,10 @@ use crate::{
     t,
 };
 
-/// What can be read of both sides. A card or a write belongs to one run.
+/// The tabs available for both sides. Why cards and writes belong to a single run.
 const TABS: [Tab; 4] = [Tab::Node, Tab::Log, Tab::Matrix, Tab::Console];
 
-/// The screen.
+/// Renders the version comparison.
 pub(super) fn twins(s: ViewContext<'_>, twin: &Run, canvas: &NodeRef, other: &NodeRef) -> Html {
     let open = if TABS.contains(&s.page.tab) { s.page.tab } else { Tab::Node };
     let story = s.run.situation.as_ref().filter(|one| one.beside.is_some());
@@ -33,7 +33,7 @@ pub(super) fn twins(s: ViewContext<'_>, twin: &Run, canvas: &NodeRef, other: &No
                     } else {
                         <p class="ask">{ t!(s.words, "twins") }</p>
                     }
-                    // One side lies below the other here, out of sight.
+                    // Narrow screens stack the sides, so summarise both here.
                     if s.page.settings.narrow && !status::opens(s) {
                         { for [s, ViewContext { run: twin, ..s }].map(result) }
                     } else {
@@ -74,7 +74,7 @@ fn side(
     (id, chosen): (&'static str, fn(Version) -> VersionMsg),
 ) -> Html {
     let like = s.run.like();
-    // Before the end of the story, what is so on this version would answer its question.
+    // Hide the version facts until the story ends, because they would reveal the answer.
     let told = story.filter(|one| s.run.now() >= one.ends);
     let facts = told.map(|one| versions::among(s, &one.versions)).unwrap_or_default();
     let is_mine = s.page.settings.servers == Some(like);

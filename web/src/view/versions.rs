@@ -1,6 +1,6 @@
-//! What is not so on every server, and what of it holds for the reader's; and the choice of a version.
+//! Version-specific facts, and the controls for choosing a server version.
 //!
-//! Wherever a fact stands, "My servers are …" stands with it. Two versions side by side are in `twins.rs`.
+//! Facts come with the "My servers are …" selector. For two versions side by side, see `twins.rs`.
 
 use slotscope_core::config::Version;
 use slotscope_tutorial::{Span, Text, versions::LocalizedFact};
@@ -12,7 +12,7 @@ use crate::{
     t,
 };
 
-/// What a version is called.
+/// Returns the display name of a version.
 pub(super) fn name(s: ViewContext<'_>, version: Version) -> String {
     match version {
         Version::Slotscope => t!(s.words, "like-own"),
@@ -22,7 +22,7 @@ pub(super) fn name(s: ViewContext<'_>, version: Version) -> String {
     }
 }
 
-/// A button for each version; that of `now` is pressed.
+/// Renders one button per version, with `now` pressed.
 pub(super) fn choice(
     s: ViewContext<'_>,
     id: &'static str,
@@ -37,19 +37,19 @@ pub(super) fn choice(
     html! { <span class="choice" role="group" aria-label={s.words.say(id, &[])}>{ for VERSIONS.map(button) }</span> }
 }
 
-/// "My servers are …"; a second press takes it back.
+/// Renders the "My servers are …" selector. Clicking the selected version clears it.
 pub(super) fn mine(s: ViewContext<'_>) -> Html {
     let now = s.page.settings.servers;
     let chosen = |version| VersionMsg::Mine(Some(version).filter(|_| now != Some(version)));
     html! {
-        // A press here is not one on the note around it, which would close.
+        // Keep the click from closing the enclosing tooltip.
         <span class="mine" onmousedown={|event: MouseEvent| event.stop_propagation()}>
             { t!(s.words, "my-servers") }{ choice(s, "my-servers", now, &chosen) }
         </span>
     }
 }
 
-/// Says what the run behaves like, and leads to the card.
+/// Renders a button that names the simulated version and opens the versions dialog.
 pub(super) fn sign(s: ViewContext<'_>) -> Html {
     let like = s.run.like();
     html! {
@@ -64,17 +64,17 @@ fn behaves(s: ViewContext<'_>) -> String {
     }
 }
 
-/// The facts that were written into a text as these lines.
+/// Returns the facts whose text appears in `lines`.
 pub(super) fn among<'a>(s: ViewContext<'a>, lines: &[String]) -> Vec<&'a LocalizedFact> {
     s.page.by_version.iter().filter(|fact| fact.is_among(lines)).collect()
 }
 
-/// The facts that a decision of this id depends on.
+/// Returns the facts that affect the Why card with this ID.
 pub(super) fn of_card<'a>(s: ViewContext<'a>, id: &str) -> Vec<&'a LocalizedFact> {
     s.page.by_version.iter().filter(|fact| fact.cards.iter().any(|card| card == id)).collect()
 }
 
-/// What is so on each version; or, if `only_mine` and the reader has said which, on those servers.
+/// Renders a fact for every version. With `only_mine`, shows only the user's version if one is set.
 fn lines(s: ViewContext<'_>, fact: &LocalizedFact, only_mine: bool) -> Html {
     let mine = s.page.settings.servers.map(|version| fact.on(version));
     let line = |line: &String| match mine {
@@ -85,7 +85,7 @@ fn lines(s: ViewContext<'_>, fact: &LocalizedFact, only_mine: bool) -> Html {
     html! { <span class="told-fact" data-fact={fact.id.clone()}>{ for fact.lines.iter().filter_map(line) }</span> }
 }
 
-/// What holds for the reader's servers, marked as theirs.
+/// Renders a fact for the user's version, highlighted.
 fn yours(s: ViewContext<'_>, fact: &LocalizedFact) -> Html {
     html! {
         if let Some(version) = s.page.settings.servers {
@@ -96,7 +96,7 @@ fn yours(s: ViewContext<'_>, fact: &LocalizedFact) -> Html {
     }
 }
 
-/// Facts that stand in the open: below a card or a story.
+/// Renders facts as a block below a card or a story.
 pub(super) fn block(s: ViewContext<'_>, facts: &[&LocalizedFact]) -> Html {
     html! {
         if !facts.is_empty() {
@@ -107,7 +107,7 @@ pub(super) fn block(s: ViewContext<'_>, facts: &[&LocalizedFact]) -> Html {
     }
 }
 
-/// The note of a marked word: what the word means, if it is a term, and what is so where.
+/// Renders a tooltip with an optional definition and the facts for each version.
 pub(super) fn note(s: ViewContext<'_>, means: Option<&str>, facts: &[&LocalizedFact]) -> Html {
     html! {
         <span class="word-note">
@@ -119,7 +119,7 @@ pub(super) fn note(s: ViewContext<'_>, means: Option<&str>, facts: &[&LocalizedF
     }
 }
 
-/// A few marked words with these facts behind them, where there is no room for more.
+/// Renders a short label with the facts in a tooltip, for tight spaces.
 pub(super) fn word(s: ViewContext<'_>, facts: &[&LocalizedFact]) -> Html {
     html! {
         if !facts.is_empty() {
@@ -128,7 +128,7 @@ pub(super) fn word(s: ViewContext<'_>, facts: &[&LocalizedFact]) -> Html {
     }
 }
 
-/// Below the words of a lesson: what of them goes otherwise on the reader's servers.
+/// Renders the facts in `texts` that differ between the user's version and the simulated one.
 pub(super) fn otherwise(s: ViewContext<'_>, texts: &[&Text]) -> Html {
     let Some(mine) = s.page.settings.servers else { return Html::default() };
     let spans = || texts.iter().flat_map(|text| text.iter());
@@ -140,7 +140,7 @@ pub(super) fn otherwise(s: ViewContext<'_>, texts: &[&Text]) -> Html {
     facts.map(|fact| html! { <p class="versions">{ yours(s, fact) }</p> }).collect()
 }
 
-/// The card.
+/// Renders the body of the versions dialog.
 pub(super) fn card(s: ViewContext<'_>) -> Html {
     let (w, like) = (s.words, s.run.like());
     let beside = |version: Version| {

@@ -1,4 +1,4 @@
-//! The Why card: a decision as the comparisons that made it, in the order of the code.
+//! The Why card, which explains a decision by listing its guards in evaluation order.
 
 use slotscope_tutorial::Situation;
 use yew::prelude::*;
@@ -21,13 +21,13 @@ use crate::{
     t,
 };
 
-/// Whoever wants to help has so much time.
+/// How far before the point of no return a rescue attempt starts.
 const TRY_MS: u64 = 500;
 
-/// What the Why tab shows.
+/// Renders the Why tab.
 pub(super) fn why(s: ViewContext<'_>) -> Html {
     let situation = s.run.situation.as_ref();
-    // The story of a ready situation belongs to the decision that it is about.
+    // Show a situation's story only with the decision that it is about.
     let told =
         situation.filter(|one| one.about.is_some_and(|about| s.run.asked == Some(about.into())));
     html! {
@@ -43,7 +43,7 @@ pub(super) fn why(s: ViewContext<'_>) -> Html {
     }
 }
 
-/// What of a story depends on the version, unless its card has said it.
+/// Renders the situation's version facts, except those already on the card.
 fn beside_card(s: ViewContext<'_>, one: &Situation) -> Html {
     let mut facts = versions::among(s, &one.versions);
     let card = match s.run.asked {
@@ -87,7 +87,7 @@ fn of_record(s: ViewContext<'_>, record: &Record) -> Html {
     plain(s, record)
 }
 
-/// A record that is no decision: what happened, and when.
+/// Renders the description and time of a record that is not a decision.
 fn plain(s: ViewContext<'_>, record: &Record) -> Html {
     html! {
         <article class="why-card plain" data-testid="happened">
@@ -101,9 +101,9 @@ fn plain(s: ViewContext<'_>, record: &Record) -> Html {
     }
 }
 
-/// The core calls machines by their place.
+/// Replaces the host indices in a simulator message with ports.
 fn with_ports(s: ViewContext<'_>, text: &str) -> String {
-    // From the last: "node 1" stands in "node 12", too.
+    // Go in reverse, because "node 1" is a prefix of "node 12".
     s.run.picture.each().rev().fold(text.to_owned(), |text, host| {
         text.replace(&format!("node {}", host.0), &s.run.picture.port(host).to_string())
     })
@@ -185,9 +185,9 @@ fn guard(s: ViewContext<'_>, g: &Guard) -> Html {
         Outcome::Failed => ("failed", "✗"),
         Outcome::NotReached => ("not-reached", "·"),
     };
-    // Of a flag only the sign is of interest; numbers stand with their relation.
+    // A flag needs only the tick or cross; numbers are shown as a comparison.
     let flag = matches!((g.left, g.relation, g.right), (Number::Flag(_), Relation::Equal, _));
-    // So are numbers that nobody looked at, and a wait of which nothing is left.
+    // Also omit missing values and waits that have elapsed.
     let unknown =
         matches!((g.left, g.right), (Number::None, Number::None) | (Number::Ms(0), Number::Ms(0)));
     let numbers = match g.outcome {
@@ -198,7 +198,7 @@ fn guard(s: ViewContext<'_>, g: &Guard) -> Html {
         }
         Outcome::Passed | Outcome::Failed => {
             let number = |n| reason::number(w, &s.run.picture, n);
-            // What is printed is true: a guard that failed shows how the numbers do stand.
+            // Negate the relation of a failed guard, so that the printed comparison is true.
             let relation = if g.outcome == Outcome::Failed {
                 opposite(g.relation).sign()
             } else {
@@ -239,7 +239,7 @@ fn facts(s: ViewContext<'_>, card: &Card) -> Html {
     html! { <dl class="facts">{ for card.facts.iter().map(row) }</dl> }
 }
 
-/// The message whose arrival led to this.
+/// Renders a link to the message that caused `record`.
 fn brought_by(s: ViewContext<'_>, record: &Record) -> Html {
     let w = s.words;
     let Some(hop) = record.cause.and_then(|seq| s.run.sim.history().arrival(seq)) else {
@@ -263,7 +263,7 @@ fn brought_by(s: ViewContext<'_>, record: &Record) -> Html {
     }
 }
 
-/// What a reader of this card may wonder about.
+/// Renders the card's explanatory note, if it has one.
 fn note(s: ViewContext<'_>, card: &Card, record: Option<&Record>) -> Option<Html> {
     let key = reason::key("note", card.id);
     let name = |id: Option<_>| id.map(|id| s.run.picture.name(id)).unwrap_or_default();
@@ -279,7 +279,7 @@ fn note(s: ViewContext<'_>, card: &Card, record: Option<&Record>) -> Option<Html
     s.words.has(&key).then(|| html! { <p class="why-row">{ s.words.say(&key, &args) }</p> })
 }
 
-/// Who got the vote that this voter has given already.
+/// Returns the candidate that the refusing node had already voted for.
 fn voted_for(s: ViewContext<'_>, refusal: &Record, refused: &VoteVerdict) -> Option<NodeId> {
     let mut past = s.run.sim.history().until(refusal.at).iter().rev();
     past.find_map(|record| match &record.what {
@@ -294,7 +294,8 @@ fn voted_for(s: ViewContext<'_>, refusal: &Record, refused: &VoteVerdict) -> Opt
     })
 }
 
-/// The smallest change that would have led elsewhere: a run that can be opened, or at least words.
+/// Renders the smallest change that would alter the decision: a link to a counterfactual run if one
+/// was found, or else a general description.
 fn change(s: ViewContext<'_>, card: &Card) -> Html {
     let (w, turning) = (s.words, &s.run.turning);
     if let Some(turned) = turning.found().filter(|_| turning.is_about(card)) {
@@ -319,7 +320,7 @@ fn change(s: ViewContext<'_>, card: &Card) -> Html {
     }
 }
 
-/// From when on all futures of this run end like that.
+/// Reports the time from which every sampled future has the same bad outcome.
 pub(super) fn inevitable(s: ViewContext<'_>) -> Html {
     let (w, forecast) = (s.words, &s.run.forecast);
     let Some(alone) = &forecast.alone else { return Html::default() };
@@ -356,7 +357,7 @@ pub(super) fn inevitable(s: ViewContext<'_>) -> Html {
     }
 }
 
-/// What was done at that moment.
+/// Describes the action taken at `at`, if any.
 fn deed_at(s: ViewContext<'_>, at: Instant) -> Option<String> {
     let past = s.run.sim.history().until(at).iter().rev();
     let mut near = past.take_while(|record| at.ms_since(record.at) <= 1);
@@ -379,7 +380,7 @@ fn otherwise(s: ViewContext<'_>, turned: &Counterfactual) -> String {
     }
 }
 
-/// The last few decisions, to begin with.
+/// Lists recent events as starting points.
 fn recent(s: ViewContext<'_>) -> Html {
     let w = s.words;
     let marks = s.run.sim.history().news();
@@ -417,7 +418,7 @@ pub(super) fn questions(s: ViewContext<'_>, host: HostIdx) -> Html {
     };
     let replica = s.run.scene.node(host).is_some_and(|n| n.master.is_some());
     let own = s.run.picture.view(host).is_some();
-    // Each living observer may be asked why it does not hold this node for failed.
+    // Offer to ask each running master why it has not marked this node as failed.
     let id = id_of(&s.run.picture, host);
     let observers = s.run.picture.each().filter(|o| {
         *o != host && s.run.scene.node(*o).is_some_and(|n| n.role == crate::scene::Role::Voter)

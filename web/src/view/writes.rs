@@ -1,4 +1,4 @@
-//! The writes of the programs, each from sent to confirmed, copied, and kept or lost.
+//! The Writes tab: whether each client write was acknowledged, replicated or lost.
 
 use slotscope_core::{sim::HostIdx, time::Instant};
 use yew::prelude::*;
@@ -11,10 +11,10 @@ use crate::{
     t,
 };
 
-/// The youngest; lost ones are shown however old they are.
+/// The number of recent writes shown. Lost writes are shown regardless of age.
 const ROWS: usize = 30;
 
-/// The panel.
+/// Renders the Writes tab.
 pub(super) fn writes(s: ViewContext<'_>) -> Html {
     let w = s.words;
     let writes = ledger::writes(s.run.sim.history(), s.run.now(), ROWS);
@@ -81,7 +81,7 @@ fn row(s: ViewContext<'_>, write: &Write, several: bool) -> Html {
     }
 }
 
-/// In another future, where it is not lost yet: whether it is safe by now.
+/// Reports whether a write is safe yet, in a branch where it has not been lost.
 fn rescue(s: ViewContext<'_>, app: u16, number: u64) -> Html {
     let w = s.words;
     let all = ledger::writes(s.run.sim.history(), s.run.now(), usize::MAX);
@@ -109,11 +109,11 @@ fn rescue(s: ViewContext<'_>, app: u16, number: u64) -> Html {
     }
 }
 
-/// The life of a lost write: where it could still have been saved, and where no longer.
+/// Renders the history of a lost write, including the point after which it could not be saved.
 pub(super) fn why_lost(s: ViewContext<'_>, app: u16, number: u64) -> Html {
     let w = s.words;
     let history = s.run.sim.history();
-    // What was lost later is known, though the clock stands at the moment of the loss.
+    // Search to the end of the run, because the loss may be detected after the current time.
     let all = ledger::writes(history, s.run.sim.end(), 0);
     let Some(write) = all.iter().find(|write| (write.app, write.number) == (app, number)) else {
         return rescue(s, app, number);
@@ -139,7 +139,7 @@ pub(super) fn why_lost(s: ViewContext<'_>, app: u16, number: u64) -> Html {
     let trouble = copied.is_none().then(|| ledger::trouble(history, write)).flatten();
     let cause = trouble
         .map(|(at, action)| step(Some(at), reason::act(w, &s.run.picture, action), "not-reached"));
-    // The replica may have it before the program has its OK.
+    // The write may reach the replica before the client receives `OK`.
     let (early, late) = match copied {
         None => (None, Some(step(None, t!(w, "loss-not-copied"), "not-reached"))),
         Some((at, to)) => {
