@@ -24,32 +24,32 @@ const SILENCE: &str = "not_voter";
 /// entry, and the last screen lists all entries.
 pub(super) fn album(s: ViewContext<'_>, stop: &Stop) -> Option<Html> {
     let player = s.page.lesson.player.as_ref()?;
-    let pictures: Vec<&Check> = player.lesson().album().collect();
+    let entries: Vec<&Check> = player.lesson().album().collect();
     let is_found = |check: &Check| player.ticks().contains(&check.id);
-    let found = pictures.iter().filter(|check| is_found(check)).count();
+    let found = entries.iter().filter(|check| is_found(check)).count();
     let screen = player.screen(stop);
-    let asks = screen.checks.iter().any(|check| check.album);
-    if pictures.is_empty() || (found == 0 && !asks) {
+    let is_collecting = screen.checks.iter().any(|check| check.album);
+    if entries.is_empty() || (found == 0 && !is_collecting) {
         return None;
     }
-    let frames = (1..).zip(&pictures).map(|(n, check)| {
+    let frames = (1..).zip(&entries).map(|(n, check)| {
         let found = is_found(check);
         html! { <i class={found.then_some("found")} title={found.then(|| plain(&check.words))}>{ n.to_string() }</i> }
     });
-    let missing = (1..).zip(&pictures).find(|(_, check)| asks && !is_found(check));
+    let missing = (1..).zip(&entries).find(|(_, check)| is_collecting && !is_found(check));
     let all = (!screen.doors.is_empty()).then(|| {
-        let lines = pictures.iter().map(|check| {
+        let lines = entries.iter().map(|check| {
             html! { <li class={is_found(check).then_some("found")}>{ spans(s, stop, &check.words) }</li> }
         });
         html! { <ol class="reasons">{ for lines }</ol> }
     });
     Some(html! {
-        <div class="album" data-testid="album" data-found={found.to_string()} data-of={pictures.len().to_string()}>
-            { for answers(s, stop, asks || found > 2) }
-            { for (asks && !stop.done.is_empty()).then(|| outcome(s, stop)).flatten() }
+        <div class="album" data-testid="album" data-found={found.to_string()} data-of={entries.len().to_string()}>
+            { for answers(s, stop, is_collecting || found > 2) }
+            { for (is_collecting && !stop.done.is_empty()).then(|| outcome(s, stop)).flatten() }
             if let Some(all) = all { { all } } else {
                 <p class="frames" aria-hidden="true">{ for frames }</p>
-                <p class="label">{ t!(s.words, "album-label", n = found, of = pictures.len()) }</p>
+                <p class="label">{ t!(s.words, "album-label", n = found, of = entries.len()) }</p>
             }
             { for missing.map(|(n, check)| riddle(s, stop, n, check)) }
         </div>
@@ -61,30 +61,30 @@ pub(super) fn album(s: ViewContext<'_>, stop: &Stop) -> Option<Html> {
 fn outcome(s: ViewContext<'_>, stop: &Stop) -> Option<Html> {
     let past = s.run.sim.history().until(s.run.picture.now);
     let since = &past[past.partition_point(|record| record.at <= stop.from)..];
-    let has_ordered = since.iter().any(|record| {
-        matches!(&record.what, What::Did(Action::Command(_, words)) if words.iter().any(|word| word == "FAILOVER"))
+    let sent_failover = since.iter().any(|record| {
+        matches!(&record.what, What::Did(Action::Command(_, args)) if args.iter().any(|word| word == "FAILOVER"))
     });
     let decided = |record: &Record| match &record.what {
         What::Decided(Reason::Elected { .. }) => record.host,
         _ => None,
     };
-    let has_asked =
+    let requested_votes =
         since.iter().any(|record| matches!(record.what, What::Decided(Reason::VotesAsked { .. })));
     let mut votes = since.iter().filter_map(|record| match &record.what {
         What::Decided(Reason::Vote(vote)) => Some(vote.refused.as_ref().map(refusal_id)),
         _ => None,
     });
     // Every eligible voter that was asked granted its vote.
-    let is_deaf =
-        votes.clone().any(|no| no.is_none()) && votes.all(|no| no.is_none_or(|no| no == SILENCE));
+    let all_granted = votes.clone().any(|refusal| refusal.is_none())
+        && votes.all(|refusal| refusal.is_none_or(|refusal| refusal == SILENCE));
     let text = match since.iter().find_map(decided) {
         Some(winner) => t!(s.words, "took-over", port = s.run.picture.port(winner).to_string()),
         // While the simulation is running, the votes may still be in flight.
-        None if has_ordered && is_deaf && s.page.lesson.motion.is_none() => {
+        None if sent_failover && all_granted && s.page.lesson.motion.is_none() => {
             t!(s.words, "votes-unheard")
         }
         // A failed command is explained by the lesson view.
-        None if has_ordered && !has_asked && trouble(s, stop).is_none() => {
+        None if sent_failover && !requested_votes && trouble(s, stop).is_none() => {
             t!(s.words, "asks-nobody")
         }
         None => return None,
@@ -109,35 +109,37 @@ fn riddle(s: ViewContext<'_>, stop: &Stop, n: u32, check: &Check) -> Html {
 }
 
 /// Lists the refusals since the last action, grouped by reason and numbered as in the album.
-fn answers(s: ViewContext<'_>, stop: &Stop, knows_silence: bool) -> Vec<Html> {
+fn answers(s: ViewContext<'_>, stop: &Stop, skip_non_voters: bool) -> Vec<Html> {
     let page = s.page;
     let Some(player) = &page.lesson.player else { return Vec::new() };
-    let pictures: Vec<&Check> = player.lesson().album().collect();
-    let mut said: Vec<(usize, Vec<u16>)> = Vec::new();
+    let entries: Vec<&Check> = player.lesson().album().collect();
+    let mut refusals: Vec<(usize, Vec<u16>)> = Vec::new();
     for record in s.run.sim.history().until(s.run.picture.now) {
         let What::Decided(Reason::Vote(vote)) = &record.what else { continue };
-        let Some(why) = vote.refused.as_ref().filter(|_| record.at > stop.from) else { continue };
-        let Some(n) = pictures.iter().position(|check| check.id == refusal_id(why)) else {
+        let Some(refusal) = vote.refused.as_ref().filter(|_| record.at > stop.from) else {
+            continue;
+        };
+        let Some(n) = entries.iter().position(|check| check.id == refusal_id(refusal)) else {
             continue;
         };
         // Mention only once that replicas do not vote.
-        if knows_silence && pictures[n].id == SILENCE {
+        if skip_non_voters && entries[n].id == SILENCE {
             continue;
         }
         let voter = record.host.map_or(0, |host| s.run.picture.port(host));
-        match said.iter_mut().find(|(known, _)| *known == n) {
+        match refusals.iter_mut().find(|(known, _)| *known == n) {
             Some((_, voters)) if voters.contains(&voter) => {}
             Some((_, voters)) => voters.push(voter),
-            None => said.push((n, vec![voter])),
+            None => refusals.push((n, vec![voter])),
         }
     }
     let line = |(n, voters): &(usize, Vec<u16>)| {
         let voters: Vec<String> = voters.iter().map(u16::to_string).collect();
         html! {
             <p class="voter">
-                <i>{ n + 1 }</i><span><b>{ voters.join(" ") }{ " " }</b>{ spans(s, stop, &pictures[*n].words) }</span>
+                <i>{ n + 1 }</i><span><b>{ voters.join(" ") }{ " " }</b>{ spans(s, stop, &entries[*n].words) }</span>
             </p>
         }
     };
-    said.iter().take(ANSWERS_MAX).map(line).collect()
+    refusals.iter().take(ANSWERS_MAX).map(line).collect()
 }

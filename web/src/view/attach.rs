@@ -93,7 +93,7 @@ fn so(s: ViewContext<'_>, is_lost: bool) -> String {
     if let Some(node) = s.run.selected.and_then(|host| scene.node(host)) {
         let port = node.port.to_string();
         let at_ms =
-            attached.living.said(usize::from(node.host.0)).map_or(0, |(heard, _)| heard.at_ms);
+            attached.living.said(usize::from(node.host.0)).map_or(0, |(report, _)| report.at_ms);
         return match (node.up, at_ms) {
             (true, _) => status::of_selected(s).unwrap_or_default(),
             (false, 0) => t!(w, "attach-never", port = port),
@@ -120,42 +120,42 @@ fn news(s: ViewContext<'_>) -> Html {
         let id = id.parse().ok();
         id.map(|id| s.run.picture.name(id)).unwrap_or_default()
     };
-    let piece = |piece: &ClusterEvent| {
-        let by: Vec<String> = piece.by.iter().map(name).collect();
+    let event = |event: &ClusterEvent| {
+        let by: Vec<String> = event.by.iter().map(name).collect();
         let text = s.words.say(
-            &format!("live-{}", piece.what),
+            &format!("live-{}", event.what),
             &[
-                ("who", name(&piece.who).into()),
-                ("of", name(&piece.of).into()),
+                ("who", name(&event.who).into()),
+                ("of", name(&event.of).into()),
                 ("by", by.join(&t!(s.words, "list")).into()),
-                ("n", piece.n.to_string().into()),
+                ("n", event.n.to_string().into()),
             ],
         );
         html! {
-            <li data-testid="live-news" data-what={piece.what.clone()} data-node={name(&piece.who)}>
-                <small>{ platform::time_of(piece.at_ms) }</small><span>{ text }</span>
+            <li data-testid="live-news" data-what={event.what.clone()} data-node={name(&event.who)}>
+                <small>{ platform::time_of(event.at_ms) }</small><span>{ text }</span>
             </li>
         }
     };
-    let pieces = &s.page.attached.living.report.news;
-    html! { <ol class="news live" aria-label={t!(s.words, "news")}>{ for pieces.iter().map(piece) }</ol> }
+    let events = &s.page.attached.living.report.news;
+    html! { <ol class="news live" aria-label={t!(s.words, "news")}>{ for events.iter().map(event) }</ol> }
 }
 
 /// Renders a node's latest replies, grouped by command.
 fn card(s: ViewContext<'_>, host: HostIdx) -> Html {
     let (w, attached) = (s.words, &s.page.attached);
-    let Some((heard, view)) = attached.living.said(usize::from(host.0)) else {
+    let Some((report, view)) = attached.living.said(usize::from(host.0)) else {
         return Html::default();
     };
-    let silence = match heard.silence.as_str() {
+    let silence = match report.silence.as_str() {
         "" => None,
         "nobody" => Some(t!(w, "silence-nobody")),
         "late" => Some(t!(w, "silence-late")),
         other => Some(other.to_owned()),
     };
-    let age = t!(w, "attach-ago", seconds = seconds(attached.age_ms(heard.at_ms) / 100 * 100));
-    let source = |question: &str, answer: Html| {
-        html! { <section><h4><code>{ question.to_owned() }</code>{ " · " }{ age.clone() }</h4>{ answer }</section> }
+    let age = t!(w, "attach-ago", seconds = seconds(attached.age_ms(report.at_ms) / 100 * 100));
+    let source = |command: &str, reply: Html| {
+        html! { <section><h4><code>{ command.to_owned() }</code>{ " · " }{ age.clone() }</h4>{ reply }</section> }
     };
     let facts = |text: &str, names: &[&str]| {
         let lines = text.lines().filter_map(|line| line.split_once(':'));
@@ -164,13 +164,13 @@ fn card(s: ViewContext<'_>, host: HostIdx) -> Html {
         html! { <dl class="facts">{ for rows }</dl> }
     };
     html! {
-        <div class={classes!("node-card", (!heard.answers).then_some("old"))} data-testid="live-card" data-answers={heard.answers.to_string()}>
-            <p class="mono id">{ heard.id.clone() }</p>
+        <div class={classes!("node-card", (!report.answers).then_some("old"))} data-testid="live-card" data-answers={report.answers.to_string()}>
+            <p class="mono id">{ report.id.clone() }</p>
             { for silence.map(|why| html! { <p class="aside">{ why }</p> }) }
             if let Some(view) = view {
                 { source("CLUSTER NODES", view.peers.iter().map(|peer| node_card::line(s, &view, peer)).collect()) }
-                { source("CLUSTER INFO", facts(&heard.told.info, INFO)) }
-                { source("INFO replication", facts(&heard.told.replication, REPLICATION)) }
+                { source("CLUSTER INFO", facts(&report.told.info, INFO)) }
+                { source("INFO replication", facts(&report.told.replication, REPLICATION)) }
             }
         </div>
     }

@@ -26,19 +26,19 @@ pub(super) fn leaves_out(s: ViewContext<'_>, step: &Step, stop: &Stop) -> Html {
 /// Renders one row per event: its time since the first event, and a bar for the time since the
 /// previous one.
 pub(super) fn beats(s: ViewContext<'_>, step: &Step, stop: &Stop) -> Html {
-    let at = |ask: &String| stop.number(ask).and_then(|said| said.parse::<u32>().ok());
+    let at = |ask: &String| stop.number(ask).and_then(|value| value.parse::<u32>().ok());
     let times: Vec<u32> = step.beats.iter().filter_map(|beat| at(&beat.ask)).collect();
     // Show nothing unless all the events occurred in this run.
     let Some((first, last)) = times.first().zip(times.last()) else { return Html::default() };
     if times.len() < step.beats.len() || last <= first {
         return Html::default();
     }
-    let part = |ms: u32| f64::from(ms) / f64::from(last - first) * 100.0;
+    let percent = |ms: u32| f64::from(ms) / f64::from(last - first) * 100.0;
     let mut before = *first;
     let rows = step.beats.iter().zip(&times).map(|(beat, at)| {
         let (from, took) = (before - first, at.saturating_sub(before));
         before = *at;
-        let bar = format!("left:{:.2}%;width:{:.2}%", part(from), part(took));
+        let bar = format!("left:{:.2}%;width:{:.2}%", percent(from), percent(took));
         let passed = seconds(u64::from(at - first));
         html! {
             <li data-ms={(at - first).to_string()}>

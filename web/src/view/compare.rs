@@ -27,22 +27,24 @@ use crate::{
 /// Renders the current branch and `beside`, in the order of their buttons.
 pub(super) fn compare(s: ViewContext<'_>, beside: &Run, canvas: &NodeRef, other: &NodeRef) -> Html {
     let right = ViewContext { run: beside, ..s };
-    let apart = Apart::of([s.run, beside].into_iter().map(|run| (&run.branches.here, &run.sim)));
-    let rule = s.run.situation.as_ref().and_then(|one| one.rule.as_ref()).filter(|_| apart.ruled);
+    let differences =
+        Apart::of([s.run, beside].into_iter().map(|run| (&run.branches.here, &run.sim)));
+    let rule =
+        s.run.situation.as_ref().and_then(|one| one.rule.as_ref()).filter(|_| differences.ruled);
     let promise = rule.and_then(|rule| {
         Invariant::ALL.into_iter().find(|one| Some(one.id()) == rule.promise.as_deref())
     });
-    let half = |of: ViewContext<'_>, class: &'static str, canvas: &NodeRef| {
-        let name = timeline::name(of, &of.run.sim, &of.run.branches.here, apart);
-        let judged = of.run.judge(promise.as_slice());
+    let half = |side: ViewContext<'_>, class: &'static str, canvas: &NodeRef| {
+        let name = timeline::name(side, &side.run.sim, &side.run.branches.here, differences);
+        let judgement = side.run.judge(promise.as_slice());
         html! {
             <section class={classes!("half", class)} aria-label={name.clone()}>
                 <h2>{ name }</h2>
                 <p class="said-of">
-                    { status::of_cluster(of) }{ " " }{ counts(of, &judged) }<br />{ for told(of, judged.took_over) }
+                    { status::of_cluster(side) }{ " " }{ counts(side, &judgement) }<br />{ for told(side, judgement.took_over) }
                 </p>
-                { for judged.promises.iter().map(|(one, kept)| promised(of, *one, *kept)) }
-                { stage::stage(of, canvas) }
+                { for judgement.promises.iter().map(|(one, state)| promised(side, *one, *state)) }
+                { stage::stage(side, canvas) }
             </section>
         }
     };
@@ -52,7 +54,7 @@ pub(super) fn compare(s: ViewContext<'_>, beside: &Run, canvas: &NodeRef, other:
                 if let Some(rule) = rule {
                     { experiment(s, right, rule) }
                 } else {
-                    <p class="say" data-testid="difference">{ said(s, right, apart) }</p>
+                    <p class="say" data-testid="difference">{ said(s, right, differences) }</p>
                 }
                 if beside.branches.here.id < s.run.branches.here.id {
                     { half(right, "here", other) }
@@ -74,10 +76,10 @@ pub(super) fn compare(s: ViewContext<'_>, beside: &Run, canvas: &NodeRef, other:
 /// Renders the header for a run with and without a rule: the story on the left and, once the runs
 /// diverge, the outcome on the right.
 fn experiment(s: ViewContext<'_>, right: ViewContext<'_>, rule: &Rule) -> Html {
-    let Some(one) = &s.run.situation else { return Html::default() };
+    let Some(situation) = &s.run.situation else { return Html::default() };
     html! {
         <>
-            <p class="say cause">{ format!("{} ", one.story) }<b>{ one.question.clone() }</b>{ " " }{ versions::word(s, &versions::among(s, &one.versions)) }</p>
+            <p class="say cause">{ format!("{} ", situation.story) }<b>{ situation.question.clone() }</b>{ " " }{ versions::word(s, &versions::among(s, &situation.versions)) }</p>
             if let Some(differs) = without_rule(s, right) {
                 <p class="say outcome">
                     <span data-testid="difference">{ differs }</span>{ " " }
@@ -89,12 +91,12 @@ fn experiment(s: ViewContext<'_>, right: ViewContext<'_>, rule: &Rule) -> Html {
 }
 
 /// Describes how the two branches differ.
-fn said(s: ViewContext<'_>, right: ViewContext<'_>, apart: Apart) -> String {
+fn said(s: ViewContext<'_>, right: ViewContext<'_>, differences: Apart) -> String {
     let w = s.words;
-    if apart.sized {
+    if differences.sized {
         return t!(w, "compare-two");
     }
-    if !apart.ruled {
+    if !differences.ruled {
         return difference(s, right);
     }
     without_rule(s, right).unwrap_or_else(|| t!(w, "compare-same"))
@@ -108,32 +110,32 @@ fn without_rule(s: ViewContext<'_>, right: ViewContext<'_>) -> Option<String> {
     let both = (s.run.sim.history(), right.run.sim.history());
     let (a, b) = first_otherwise(both, since, now)?;
     let at = a.into_iter().chain(b).map(|record| record.at).min().unwrap_or_default();
-    let tell = |of: ViewContext<'_>, record: Option<&Record>| {
-        let what = match (record?, asked(of, record?)) {
+    let describe = |side: ViewContext<'_>, record: Option<&Record>| {
+        let what = match (record?, asked(side, record?)) {
             (_, Some(answer)) => answer,
-            (record, None) => reason::record(w, &of.run.picture, record),
+            (record, None) => reason::record(w, &side.run.picture, record),
         };
-        Some(match of.run.picture.without {
+        Some(match side.run.picture.without {
             None => t!(w, "compare-rule", what = what),
             Some(_) => t!(w, "compare-no-rule", what = what),
         })
     };
-    let told = tell(s, a).into_iter().chain(tell(right, b));
-    let gap = if w.lang().script() == Script::Han { "" } else { " " };
+    let sentences = describe(s, a).into_iter().chain(describe(right, b));
+    let separator = if w.lang().script() == Script::Han { "" } else { " " };
     let since = t!(w, "compare-since", seconds = at.to_string());
-    Some(core::iter::once(since).chain(told).collect::<Vec<_>>().join(gap))
+    Some(core::iter::once(since).chain(sentences).collect::<Vec<_>>().join(separator))
 }
 
 /// Describes a reply together with its command.
 fn asked(s: ViewContext<'_>, record: &Record) -> Option<String> {
     let What::Answer(text) = &record.what else { return None };
     let mut past = s.run.sim.history().until(record.at).iter().rev();
-    let words = past.find_map(|one| match &one.what {
-        What::Did(Action::Command(_, words)) if one.seq < record.seq => Some(words.join(" ")),
+    let args = past.find_map(|one| match &one.what {
+        What::Did(Action::Command(_, args)) if one.seq < record.seq => Some(args.join(" ")),
         _ => None,
     });
     let port = s.run.picture.port(record.host?).to_string();
-    Some(t!(s.words, "compare-answer", port = port, command = words?, text = text.as_str()))
+    Some(t!(s.words, "compare-answer", port = port, command = args?, text = text.as_str()))
 }
 
 /// Describes the event at a timeline mark.
@@ -142,9 +144,15 @@ fn told(s: ViewContext<'_>, mark: Option<Mark>) -> Option<String> {
 }
 
 /// Summarises the clients' errors, outage and lost writes so far.
-pub(super) fn counts(s: ViewContext<'_>, judged: &Judgement) -> String {
-    let lasted = seconds(judged.outage_ms);
-    t!(s.words, "compare-counts", errors = judged.errors, seconds = lasted, lost = judged.lost)
+pub(super) fn counts(s: ViewContext<'_>, judgement: &Judgement) -> String {
+    let duration = seconds(judgement.outage_ms);
+    t!(
+        s.words,
+        "compare-counts",
+        errors = judgement.errors,
+        seconds = duration,
+        lost = judgement.lost
+    )
 }
 
 /// Describes the first action, or else the first event, that only one branch has.
@@ -154,19 +162,19 @@ fn difference(left: ViewContext<'_>, right: ViewContext<'_>) -> String {
     let since = parting(&left.run.sim, &right.run.sim);
     let w = left.words;
     // The same action at a different time does not count as a difference.
-    let lacks = |of: ViewContext<'_>, other: ViewContext<'_>| {
-        let done = |s: ViewContext<'_>| {
+    let unique_action = |side: ViewContext<'_>, other: ViewContext<'_>| {
+        let actions = |s: ViewContext<'_>| {
             let all = s.run.sim.world().journal().to_vec().into_iter();
             let upto = all.filter(move |one| one.at >= since && one.at <= now);
             upto.filter(|one| one.action.is_deed()).collect::<Vec<_>>()
         };
-        let theirs = done(other);
+        let theirs = actions(other);
         let only =
-            done(of).into_iter().find(|one| theirs.iter().all(|b| b.action != one.action))?;
-        Some((only.at, reason::act(w, &of.run.picture, &only.action)))
+            actions(side).into_iter().find(|one| theirs.iter().all(|b| b.action != one.action))?;
+        Some((only.at, reason::act(w, &side.run.picture, &only.action)))
     };
-    let deed = lacks(left, right).into_iter().chain(lacks(right, left)).min();
-    if let Some((at, what)) = deed {
+    let action = unique_action(left, right).into_iter().chain(unique_action(right, left)).min();
+    if let Some((at, what)) = action {
         return t!(w, "compare-one", seconds = at.to_string(), what = what);
     }
     let Some((in_a, in_b)) = first_difference(a, b, since, now) else {

@@ -22,11 +22,11 @@ pub(super) fn said(s: ViewContext<'_>) -> Html {
     let mut records: Vec<&Record> = records.collect();
     records.reverse();
     // Cluster manager output arrives in chunks; join adjacent ones.
-    let mut said: Vec<Html> = Vec::new();
+    let mut entries: Vec<Html> = Vec::new();
     let mut printed = String::new();
-    let flush = |printed: &mut String, said: &mut Vec<Html>| {
+    let flush = |printed: &mut String, entries: &mut Vec<Html>| {
         if !printed.is_empty() {
-            said.push(output(&core::mem::take(printed)));
+            entries.push(output(&core::mem::take(printed)));
         }
     };
     for record in records {
@@ -34,17 +34,17 @@ pub(super) fn said(s: ViewContext<'_>) -> Html {
             printed.push_str(text);
             continue;
         }
-        flush(&mut printed, &mut said);
-        said.extend(one(s, record));
+        flush(&mut printed, &mut entries);
+        entries.extend(one(s, record));
     }
-    flush(&mut printed, &mut said);
+    flush(&mut printed, &mut entries);
     // Newest first: the stylesheet reverses the order, which keeps the newest entry in view.
-    said.reverse();
+    entries.reverse();
     html! {
         <div class="console-said" data-testid="console-said" role="log">
             { ready(s) }
-            if said.is_empty() { <p class="hint">{ t!(s.words, "console-empty") }</p> }
-            { for said }
+            if entries.is_empty() { <p class="hint">{ t!(s.words, "console-empty") }</p> }
+            { for entries }
         </div>
     }
 }
@@ -177,11 +177,11 @@ pub(super) fn entry(s: ViewContext<'_>) -> Html {
 /// Renders a command or a reply. Known errors get an explanation.
 fn one(s: ViewContext<'_>, record: &Record) -> Option<Html> {
     match &record.what {
-        What::Did(Action::Command(host, words)) => {
+        What::Did(Action::Command(host, args)) => {
             let port = s.run.picture.port(*host);
             let shard = s.run.scene.node(*host).and_then(|node| node.shard);
-            let words: Vec<String> =
-                words.iter().map(|word| quoted(&spelt_out(&s.run.picture, word))).collect();
+            let args: Vec<String> =
+                args.iter().map(|word| quoted(&spelt_out(&s.run.picture, word))).collect();
             Some(html! {
                 <button
                     key={record.seq.to_string()}
@@ -192,18 +192,18 @@ fn one(s: ViewContext<'_>, record: &Record) -> Option<Html> {
                     onclick={s.on(Msg::Clock(ClockMsg::ToRecord(record.seq, record.at)))}
                 >
                     <span class="console-at">{ format!("127.0.0.1:{port}>") }</span>
-                    { " " }{ words.join(" ") }
+                    { " " }{ args.join(" ") }
                 </button>
             })
         }
-        What::Did(Action::Manage(words)) => Some(html! {
+        What::Did(Action::Manage(args)) => Some(html! {
             <button
                 key={record.seq.to_string()}
                 class="console-typed shard-none"
                 data-testid="console-typed"
                 title={record.at.to_string()}
                 onclick={s.on(Msg::Clock(ClockMsg::ToRecord(record.seq, record.at)))}
-            ><span class="console-at">{ "$" }</span>{ " " }{ manager_line(&s.run.picture, words) }</button>
+            ><span class="console-at">{ "$" }</span>{ " " }{ manager_line(&s.run.picture, args) }</button>
         }),
         What::Answer(text) => {
             let error = text.starts_with("(error)");

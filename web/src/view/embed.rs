@@ -8,15 +8,15 @@ use crate::{model::Msg, t};
 /// Renders the embedded Lab.
 pub(super) fn excerpt(s: ViewContext<'_>, canvas: &NodeRef) -> Html {
     // The selected node's status takes priority.
-    let (lead, said) =
-        status::of_selected(s).map_or_else(|| projector::says(s), |said| (None, said));
+    let (lead, headline) =
+        status::of_selected(s).map_or_else(|| projector::says(s), |headline| (None, headline));
     html! {
         <>
             { stage::stage(s, canvas) }
             <main class="words excerpt">
                 <div class="told" aria-live="polite">
                     { for lead.map(|text| html! { <p class="aside">{ sentence(s, &text) }</p> }) }
-                    <p class="say" data-testid="now">{ sentence(s, &said) }</p>
+                    <p class="say" data-testid="now">{ sentence(s, &headline) }</p>
                 </div>
                 { timeline::transport(s) }
                 <button class="link" data-testid="in-full" onclick={s.on(Msg::WantedInFull)}>{ t!(s.words, "in-full") }</button>

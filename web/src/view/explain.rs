@@ -62,9 +62,9 @@ impl LogReader {
 /// Renders the Explain screen.
 pub(super) fn explain(s: ViewContext<'_>) -> Html {
     let (pasted, w) = (&s.page.pasted_log, s.words);
-    let said = &pasted.explained;
-    let wrong = match &pasted.failure {
-        None => said.refusal.clone(),
+    let diagnosis = &pasted.explained;
+    let error_text = match &pasted.failure {
+        None => diagnosis.refusal.clone(),
         Some(error) => t!(w, "explain-failed", error = error.to_string()),
     };
     // Files can be dropped anywhere. Dropped text keeps the browser's default handling.
@@ -74,18 +74,18 @@ pub(super) fn explain(s: ViewContext<'_>) -> Html {
             <h1 class="say">{ t!(w, "explain-title") }</h1>
             { for [field(s)] }
             { brought(s) }
-            if !wrong.is_empty() { <p class="aside" role="alert" data-testid="log-wrong">{ wrong }</p> }
-            { for said.status.as_ref().map(|it| state_line(s, it.state.id(), &it.text)) }
-            { for said.answers.first().map(|first| answer(s, first, "answer")) }
-            if said.replay.is_some() {
+            if !error_text.is_empty() { <p class="aside" role="alert" data-testid="log-wrong">{ error_text }</p> }
+            { for diagnosis.status.as_ref().map(|it| state_line(s, it.state.id(), &it.text)) }
+            { for diagnosis.answers.first().map(|first| answer(s, first, "answer")) }
+            if diagnosis.replay.is_some() {
                 <button class="main" data-testid="log-stage" onclick={s.on(Msg::Log(LogMsg::Staged))}>{ t!(w, "explain-stage") }</button>
             }
-            { for timeline(s, said) }
-            if said.answers.len() > 1 { <h2>{ said.also.clone() }</h2> }
-            { for said.answers.iter().skip(1).map(|other| answer(s, other, "also")) }
-            { for said.notes.iter().map(|note| html! { <p data-testid="log-note">{ sentence(s, note) }</p> }) }
-            { for servers(said) }
-            { for said.groups.iter().map(|one| group(s, one)) }
+            { for timeline(s, diagnosis) }
+            if diagnosis.answers.len() > 1 { <h2>{ diagnosis.also.clone() }</h2> }
+            { for diagnosis.answers.iter().skip(1).map(|other| answer(s, other, "also")) }
+            { for diagnosis.notes.iter().map(|note| html! { <p data-testid="log-note">{ sentence(s, note) }</p> }) }
+            { for servers(diagnosis) }
+            { for diagnosis.groups.iter().map(|one| group(s, one)) }
         </main>
     }
 }
@@ -184,25 +184,25 @@ fn procedure(s: ViewContext<'_>, procedure: &Procedure) -> Html {
     }
 }
 
-fn timeline(s: ViewContext<'_>, said: &Explained) -> Option<Html> {
+fn timeline(s: ViewContext<'_>, diagnosis: &Explained) -> Option<Html> {
     let entry = |it: &TimelineEntry| {
         html! { <li><code>{ format!("{} {}", it.at, it.who) }</code><span>{ sentence(s, &it.text) }</span></li> }
     };
-    (!said.timeline.is_empty()).then(|| html! {
+    (!diagnosis.timeline.is_empty()).then(|| html! {
         <>
-            <h2>{ said.timeline_heading.clone() }</h2>
-            <ol class="log-rows" data-testid="log-timeline">{ for said.timeline.iter().map(entry) }</ol>
+            <h2>{ diagnosis.timeline_heading.clone() }</h2>
+            <ol class="log-rows" data-testid="log-timeline">{ for diagnosis.timeline.iter().map(entry) }</ol>
         </>
     })
 }
 
-fn servers(said: &Explained) -> Option<Html> {
+fn servers(diagnosis: &Explained) -> Option<Html> {
     let row = |[name, role]: &[String; 2]| {
         html! { <li><code>{ name.clone() }</code><span>{ role.clone() }</span></li> }
     };
-    (!said.servers.is_empty()).then(|| {
+    (!diagnosis.servers.is_empty()).then(|| {
         html! {
-            <ul class="log-rows" data-testid="log-servers">{ for said.servers.iter().map(row) }</ul>
+            <ul class="log-rows" data-testid="log-servers">{ for diagnosis.servers.iter().map(row) }</ul>
         }
     })
 }

@@ -29,26 +29,26 @@ pub(super) fn files(s: ViewContext<'_>) -> Html {
 }
 
 /// Generates an export and starts its download.
-pub(super) fn save(what: Export, page: &Page, words: &Messages) {
-    let (name, bytes) = match what {
-        Export::Picture => match platform::stage_svg(&in_front(page, words)) {
+pub(super) fn save(export: Export, page: &Page, messages: &Messages) {
+    let (name, bytes) = match export {
+        Export::Picture => match platform::stage_svg(&in_front(page, messages)) {
             Some(picture) => ("cluster.svg", picture.into_bytes()),
             None => return,
         },
-        Export::Diagram => ("messages.svg", page.diagram(words).into_bytes()),
+        Export::Diagram => ("messages.svg", page.diagram(messages).into_bytes()),
         Export::Logs => ("logs.zip", page.logs()),
     };
     platform::save(name, &bytes);
 }
 
 /// Returns SVG for the layers above the stage: messages in flight, and the viewpoint label.
-fn in_front(page: &Page, words: &Messages) -> String {
+fn in_front(page: &Page, messages: &Messages) -> String {
     let mut dots = message_animations::still(&page.run.scene, &page.flights(), page.run.sim.now());
     dots.retain(|dot| page.staging.carries(dot.ink));
     let mut sketch = Sketch { svg: paint::sketch(&dots, page) };
-    if let Some(eyes) = page.run.scene.eyes {
-        let eyes = t!(words, "eyes-of", port = page.run.picture.port(eyes).to_string());
-        sketch.text((40.0, 124.0), "font-size=\"14\"", &eyes);
+    if let Some(observer) = page.run.scene.eyes {
+        let observer = t!(messages, "eyes-of", port = page.run.picture.port(observer).to_string());
+        sketch.text((40.0, 124.0), "font-size=\"14\"", &observer);
     }
     sketch.svg
 }

@@ -16,9 +16,9 @@ pub(super) fn meaning(event: &KeyboardEvent, page: &Page) -> Option<Msg> {
         return None;
     }
     // The stage is read-only in a drill and for an attached cluster.
-    let only_looks = is_drill || page.route == Route::Attach;
+    let is_read_only = is_drill || page.route == Route::Attach;
     if event.ctrl_key() || event.meta_key() {
-        if only_looks {
+        if is_read_only {
             return None;
         }
         return (event.key() == "z").then_some(Msg::Did(QuickAction::Undo));
@@ -27,14 +27,14 @@ pub(super) fn meaning(event: &KeyboardEvent, page: &Page) -> Option<Msg> {
         return None;
     }
     let key = event.key();
-    let by_hand = page.route.shows_all() || page.lesson.is_free();
+    let is_free_play = page.route.shows_all() || page.lesson.is_free();
     if page.overlay == Some(Overlay::Blank) {
         return Some(Msg::Overlaid(None));
     }
     if key == "Escape" && page.overlay.is_some() {
         return Some(Msg::LetGo);
     }
-    if !by_hand {
+    if !is_free_play {
         // A guided lesson only has shortcuts for paging, as sent by a clicker.
         return Some(Msg::Lesson(match key.as_str() {
             "ArrowLeft" | "PageUp" => LessonMsg::Back,
@@ -42,8 +42,8 @@ pub(super) fn meaning(event: &KeyboardEvent, page: &Page) -> Option<Msg> {
             _ => return None,
         }));
     }
-    let looks = ["ArrowUp", "ArrowDown", "e", "E", "Escape"];
-    if only_looks && !looks.contains(&&*key) && key.parse::<u8>().is_err() {
+    let read_only_keys = ["ArrowUp", "ArrowDown", "e", "E", "Escape"];
+    if is_read_only && !read_only_keys.contains(&&*key) && key.parse::<u8>().is_err() {
         return None;
     }
     if page.is_on_wall() {

@@ -78,15 +78,15 @@ pub(super) fn powers(s: ViewContext<'_>) -> Html {
             vec![LabAction::asks("action-rule", t!(s.words, "take-out"), FormKind::Rule, true)]
         }
     };
-    let button = |power: LabAction| {
+    let button = |action: LabAction| {
         html! {
             <button
-                class={classes!("power", power.breaks.then_some("breaks"))}
-                data-testid={power.id}
-                disabled={!power.on}
-                aria-keyshortcuts={(!power.key.is_empty()).then_some(power.key)}
-                onclick={s.on(power.msg)}
-            ><span>{ power.text }</span>if !power.key.is_empty() { <kbd>{ power.key }</kbd> }</button>
+                class={classes!("power", action.breaks.then_some("breaks"))}
+                data-testid={action.id}
+                disabled={!action.on}
+                aria-keyshortcuts={(!action.key.is_empty()).then_some(action.key)}
+                onclick={s.on(action.msg)}
+            ><span>{ action.text }</span>if !action.key.is_empty() { <kbd>{ action.key }</kbd> }</button>
         }
     };
     html! {
@@ -102,27 +102,27 @@ pub(super) fn powers(s: ViewContext<'_>) -> Html {
 
 /// Lists the cluster invariants, and whether each has held so far.
 fn promises(s: ViewContext<'_>) -> Html {
-    let line = |promise: Invariant| {
-        let broken = s.run.picture.broken.contains(&promise);
-        let kept = if broken { InvariantState::No } else { InvariantState::Yes };
-        line(s, promise, kept, reason::promise(s.words, promise))
+    let line = |invariant: Invariant| {
+        let broken = s.run.picture.broken.contains(&invariant);
+        let state = if broken { InvariantState::No } else { InvariantState::Yes };
+        line(s, invariant, state, reason::promise(s.words, invariant))
     };
     html! { <div class="promises">{ for Invariant::AT_ONCE.into_iter().map(line) }</div> }
 }
 
 /// Renders an invariant with its state spelled out.
-pub(super) fn promised(s: ViewContext<'_>, promise: Invariant, kept: InvariantState) -> Html {
+pub(super) fn promised(s: ViewContext<'_>, promise: Invariant, state: InvariantState) -> Html {
     let (w, what) = (s.words, reason::promise(s.words, promise));
-    let text = match kept {
+    let text = match state {
         InvariantState::Yes => t!(w, "promise-kept", what = what),
         InvariantState::No => t!(w, "promise-broken", what = what),
         InvariantState::Open => t!(w, "promise-open", what = what),
     };
-    line(s, promise, kept, text)
+    line(s, promise, state, text)
 }
 
-fn line(s: ViewContext<'_>, promise: Invariant, kept: InvariantState, text: String) -> Html {
-    let (state, sign) = match kept {
+fn line(s: ViewContext<'_>, promise: Invariant, status: InvariantState, text: String) -> Html {
+    let (state, sign) = match status {
         InvariantState::Yes => ("kept", "✓"),
         InvariantState::No => ("broken", "✗"),
         InvariantState::Open => ("open", "…"),
@@ -143,10 +143,15 @@ fn line(s: ViewContext<'_>, promise: Invariant, kept: InvariantState, text: Stri
 pub(super) fn of_server_basic(s: ViewContext<'_>) -> Html {
     let list = of_server(s)
         .into_iter()
-        .filter(|power| power.id != "action-follow" && power.id != "action-hand-over");
-    let any = !s.run.picture.cuts.is_empty() || !s.run.picture.wall.is_empty();
-    let heal =
-        LabAction::new("action-heal", "", t!(s.words, "heal"), Msg::Did(QuickAction::Heal), any);
+        .filter(|action| action.id != "action-follow" && action.id != "action-hand-over");
+    let can_heal = !s.run.picture.cuts.is_empty() || !s.run.picture.wall.is_empty();
+    let heal = LabAction::new(
+        "action-heal",
+        "",
+        t!(s.words, "heal"),
+        Msg::Did(QuickAction::Heal),
+        can_heal,
+    );
     let undo = s.run.branches.can_undo(&s.run.sim);
     let undo = LabAction::new(
         "action-undo",
@@ -155,9 +160,9 @@ pub(super) fn of_server_basic(s: ViewContext<'_>) -> Html {
         Msg::Did(QuickAction::Undo),
         undo,
     );
-    let button = |power: LabAction| {
+    let button = |action: LabAction| {
         html! {
-            <button data-testid={power.id} disabled={!power.on} onclick={s.on(power.msg)}><span>{ power.text }</span></button>
+            <button data-testid={action.id} disabled={!action.on} onclick={s.on(action.msg)}><span>{ action.text }</span></button>
         }
     };
     if s.run.tool != Tool::None {
@@ -231,8 +236,8 @@ fn of_server(s: ViewContext<'_>) -> Vec<LabAction> {
 
 fn of_cluster(s: ViewContext<'_>) -> Vec<LabAction> {
     let w = s.words;
-    let stranger = s.run.selected.is_some_and(|host| is_stranger(&s.run.picture, host));
-    let leave = if stranger {
+    let is_outsider = s.run.selected.is_some_and(|host| is_stranger(&s.run.picture, host));
+    let leave = if is_outsider {
         LabAction::new(
             "action-off",
             "",
@@ -266,19 +271,19 @@ fn of_cluster(s: ViewContext<'_>) -> Vec<LabAction> {
 
 fn of_network(s: ViewContext<'_>) -> Vec<LabAction> {
     let (w, picture) = (s.words, &s.run.picture);
-    let any = !picture.cuts.is_empty() || !picture.wall.is_empty() || s.page.run.is_slowed();
+    let can_heal = !picture.cuts.is_empty() || !picture.wall.is_empty() || s.page.run.is_slowed();
     vec![
         LabAction::asks("action-slow", t!(w, "slow"), FormKind::Slow, true),
         LabAction::asks("action-lossy", t!(w, "lossy"), FormKind::Lossy, true),
         LabAction::asks("action-one-way", t!(w, "one-way"), FormKind::OneWay, true),
         LabAction::new("action-wall", "P", t!(w, "wall"), Msg::Did(QuickAction::Wall), true),
         LabAction::asks("action-machine", t!(w, "machine"), FormKind::Machine, true),
-        LabAction::new("action-heal", "", t!(w, "heal"), Msg::Did(QuickAction::Heal), any),
+        LabAction::new("action-heal", "", t!(w, "heal"), Msg::Did(QuickAction::Heal), can_heal),
     ]
 }
 
 fn of_programs(s: ViewContext<'_>) -> Vec<LabAction> {
-    let any = s.run.picture.ledgers.iter().any(|ledger| !ledger.over);
+    let has_clients = s.run.picture.ledgers.iter().any(|ledger| !ledger.over);
     vec![
         LabAction::asks("action-program", t!(s.words, "program"), FormKind::Program, true),
         LabAction::new(
@@ -286,7 +291,7 @@ fn of_programs(s: ViewContext<'_>) -> Vec<LabAction> {
             "",
             t!(s.words, "program-ends"),
             Msg::Did(QuickAction::EndProgram),
-            any,
+            has_clients,
         ),
     ]
 }
@@ -296,11 +301,11 @@ const SETTING_IDS: [&str; 6] =
     ["set-timeout", "set-coverage", "set-reads", "set-barrier", "set-validity", "set-no-failover"];
 
 fn of_settings(s: ViewContext<'_>) -> Vec<LabAction> {
-    let power = |(at, (name, _)): (usize, &(&str, _))| {
+    let action = |(at, (name, _)): (usize, &(&str, _))| {
         let now = t!(s.words, "setting-now", value = s.page.run.setting(name), usual = usual(name));
         LabAction::asks(SETTING_IDS[at], format!("{name}\n{now}"), FormKind::Setting(at), true)
     };
-    SETTINGS.iter().enumerate().map(power).collect()
+    SETTINGS.iter().enumerate().map(action).collect()
 }
 
 /// Renders the instructions for the active tool.
@@ -308,9 +313,9 @@ fn help(s: ViewContext<'_>) -> Html {
     let w = s.words;
     let cancel = html! { <button class="main quiet" onclick={s.on(Msg::LetGo)}>{ t!(w, "cancel") }</button> };
     match &s.run.tool {
-        Tool::Aim(deed) => html! {
+        Tool::Aim(action) => html! {
             <section class="tool-help" data-testid="aim">
-                <p class="aside">{ match deed {
+                <p class="aside">{ match action {
                     QuickAction::Kill => t!(w, "aim-kill"),
                     QuickAction::Freeze => t!(w, "aim-freeze"),
                     _ => t!(w, "aim-link"),
@@ -346,19 +351,19 @@ const MARK: char = '\u{1}';
 /// Renders a form as a sentence with inline fields, in the translation's word order.
 fn sentence(s: ViewContext<'_>, form: &Form) -> Html {
     let w = s.words;
-    let gaps = form.gaps(s.page);
-    let marks: Vec<(&'static str, crate::i18n::Arg)> = ["a", "b", "c", "d"]
+    let fields = form.gaps(s.page);
+    let placeholders: Vec<(&'static str, crate::i18n::Arg)> = ["a", "b", "c", "d"]
         .into_iter()
         .enumerate()
         .map(|(at, name)| (name, format!("{MARK}{at}{MARK}").into()))
         .collect();
     // The fourth field, the migration method, exists only if the cluster supports two.
     let id = if form.values.len() == 4 { "move-how" } else { form.asks.id() };
-    let text = w.say(&format!("form-{id}"), &marks);
+    let text = w.say(&format!("form-{id}"), &placeholders);
     let parts = text.split(MARK).enumerate().map(|(n, part)| {
-        let gap = part.parse::<usize>().ok().filter(|_| n % 2 == 1);
-        match gap.and_then(|at| Some((at, gaps.get(at)?, form.values.get(at)?))) {
-            Some((at, gap, value)) => field(s, at, gap, value),
+        let form_field = part.parse::<usize>().ok().filter(|_| n % 2 == 1);
+        match form_field.and_then(|at| Some((at, fields.get(at)?, form.values.get(at)?))) {
+            Some((at, form_field, value)) => field(s, at, form_field, value),
             None => html! { { part } },
         }
     });
@@ -392,9 +397,9 @@ fn sentence(s: ViewContext<'_>, form: &Form) -> Html {
     }
 }
 
-fn field(s: ViewContext<'_>, at: usize, gap: &FormField, value: &str) -> Html {
+fn field(s: ViewContext<'_>, at: usize, form_field: &FormField, value: &str) -> Html {
     let filled = move |value: String| Event::Page(Msg::Form(FormMsg::Filled(at, value)));
-    let options: Vec<(String, String)> = match gap {
+    let options: Vec<(String, String)> = match form_field {
         FormField::Number(least, most) => {
             let oninput =
                 s.link.callback(move |e: InputEvent| filled(platform::value_of_input(&e)));

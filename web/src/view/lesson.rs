@@ -84,7 +84,7 @@ fn is_full(step: &Step, stop: &Stop) -> bool {
 /// Whether the screen has too many task buttons for one to be primary.
 fn has_many(step: &Step, stop: &Stop) -> bool {
     matches!(stop.face, StopContent::Told)
-        && step.deeds.iter().filter(|deed| deed.task.is_some()).count() > MANY
+        && step.deeds.iter().filter(|action| action.task.is_some()).count() > MANY
 }
 
 const fn face_id(face: StopContent) -> &'static str {
@@ -97,12 +97,12 @@ const fn face_id(face: StopContent) -> &'static str {
 
 /// Renders the headline and the text around it. During a transition, interim text replaces them.
 fn told(s: ViewContext<'_>, step: &Step, stop: &Stop) -> Html {
-    let say = |text: &Text| spans(s, stop, text);
+    let render = |text: &Text| spans(s, stop, text);
     let lesson = &s.page.lesson;
     // After a typed command, keep the task visible.
     let is_pressed = |player: &&Player| !matches!(player.presses().last(), Some(Press::Line(_)));
     if let Some((player, to)) = lesson.player.as_ref().filter(is_pressed).zip(lesson.way_to()) {
-        return html! { <h1 class="say" data-testid="meanwhile">{ say(&player.meanwhile(to)) }</h1> };
+        return html! { <h1 class="say" data-testid="meanwhile">{ render(&player.meanwhile(to)) }</h1> };
     }
     if !stop.found {
         return html! { <p class="aside" data-testid="not-found">{ t!(s.words, "not-found") }</p> };
@@ -117,8 +117,8 @@ fn told(s: ViewContext<'_>, step: &Step, stop: &Stop) -> Html {
             };
             html! {
                 <>
-                    { for lead.iter().map(|text| html! { <p class="aside">{ say(text) }</p> }) }
-                    <h1 class="ask">{ say(&quiz.question) }</h1>
+                    { for lead.iter().map(|text| html! { <p class="aside">{ render(text) }</p> }) }
+                    <h1 class="ask">{ render(&quiz.question) }</h1>
                 </>
             }
         }
@@ -129,7 +129,7 @@ fn told(s: ViewContext<'_>, step: &Step, stop: &Stop) -> Html {
                     <p class="aside" data-testid="outcome" data-right={(right == Some(choice)).to_string()}>
                         { outcome(s, stop, quiz, choice, right) }
                     </p>
-                    <h1 class="say">{ say(&quiz.rule) }</h1>
+                    <h1 class="say">{ render(&quiz.rule) }</h1>
                     { beats::command(step) }
                     { for step.checks.iter().filter_map(|check| task(s, stop, check)) }
                     { for album::album(s, stop) }
@@ -141,20 +141,21 @@ fn told(s: ViewContext<'_>, step: &Step, stop: &Stop) -> Html {
         StopContent::Told => {
             let verdict = s.page.lesson.player.as_ref().and_then(|player| player.verdict(stop));
             // Report a takeover only if the lesson shows elections.
-            let tells = s.page.lesson.is_free() && s.page.staging.shows(&Layer::Ballot);
-            let news = tells.then(|| news(s)).flatten();
+            let shows_takeover = s.page.lesson.is_free() && s.page.staging.shows(&Layer::Ballot);
+            let news = shows_takeover.then(|| news(s)).flatten();
             let last = step.told.len().saturating_sub(1);
             // Once the user starts on the album, drop the introduction to make space for the
             // refusals.
-            let collects = step.checks.iter().any(|check| check.album) && !stop.done.is_empty();
-            let from = if collects { last } else { 0 };
+            let is_collecting =
+                step.checks.iter().any(|check| check.album) && !stop.done.is_empty();
+            let from = if is_collecting { last } else { 0 };
             html! {
                 <>
-                    { for verdict.map(|text| html! { <p class="aside">{ say(text) }</p> }) }
+                    { for verdict.map(|text| html! { <p class="aside">{ render(text) }</p> }) }
                     { for step.told.iter().enumerate().skip(from).map(|(at, text)| if at == last {
-                        html! { <>{ beats::beats(s, step, stop) }<h1 class="say">{ say(text) }</h1></> }
+                        html! { <>{ beats::beats(s, step, stop) }<h1 class="say">{ render(text) }</h1></> }
                     } else {
-                        html! { <p class="aside">{ say(text) }</p> }
+                        html! { <p class="aside">{ render(text) }</p> }
                     }) }
                     { beats::command(step) }
                     { for step.checks.iter().filter_map(|check| task(s, stop, check)) }
@@ -195,19 +196,20 @@ fn outcome(
     right: Option<usize>,
 ) -> Html {
     let w = s.words;
-    let words = |at: usize| quiz.choices.get(at).map_or_else(String::new, |it| plain(&it.text));
+    let choice_text =
+        |at: usize| quiz.choices.get(at).map_or_else(String::new, |it| plain(&it.text));
     let right = right.unwrap_or(choice);
     // On a projector the whole class answered, so "As you said" does not apply.
     if right == choice && !s.page.settings.on_wall() {
-        return html! { { t!(w, "as-you-said", answer = words(choice)) } };
+        return html! { { t!(w, "as-you-said", answer = choice_text(choice)) } };
     }
     let why = quiz.choices.get(choice).filter(|it| right != choice && !it.why.is_empty());
     html! {
         <>
-            if let Some(said) = why {
-                { t!(w, "you-said", answer = words(choice)) }{ spans(s, stop, &said.why) }
+            if let Some(chosen) = why {
+                { t!(w, "you-said", answer = choice_text(choice)) }{ spans(s, stop, &chosen.why) }
             }
-            { t!(w, "it-was", answer = words(right)) }
+            { t!(w, "it-was", answer = choice_text(right)) }
         </>
     }
 }
@@ -221,7 +223,7 @@ fn task(s: ViewContext<'_>, stop: &Stop, check: &Check) -> Option<Html> {
     let met = lesson.player.as_ref().is_some_and(|player| player.ticks().contains(&check.id));
     // Reveal one hint automatically once every task button has been tried.
     let step = lesson.screen()?;
-    let mut tasks = (0..).zip(&step.deeds).filter(|(_, deed)| deed.task.is_some()).peekable();
+    let mut tasks = (0..).zip(&step.deeds).filter(|(_, action)| action.task.is_some()).peekable();
     let tried = tasks.peek().is_some() && tasks.all(|(at, _)| stop.done.contains(&at));
     let shown = lesson.hints_of(&check.id) + usize::from(tried);
     let more = !met && shown < check.hints.len();
@@ -258,7 +260,7 @@ fn hand(s: ViewContext<'_>, step: &Step, stop: &Stop) -> Html {
     let (lesson, w) = (&s.page.lesson, s.words);
     let press = |press: Press| Msg::Lesson(LessonMsg::Pressed(press));
     if lesson.motion.is_some() {
-        return html! { <>{ main(s, "skips", t!(w, "skip"), Msg::Lesson(LessonMsg::Skipped)) }{ for lesson.way().map(|(passes, lasts)| html! { <p class="again">{ shortened(s, passes, lasts) }</p> }) }</> };
+        return html! { <>{ main(s, "skips", t!(w, "skip"), Msg::Lesson(LessonMsg::Skipped)) }{ for lesson.way().map(|(simulated_ms, playback_ms)| html! { <p class="again">{ shortened(s, simulated_ms, playback_ms) }</p> }) }</> };
     }
     if lesson.looks_back() {
         return html! {
@@ -290,11 +292,11 @@ fn hand(s: ViewContext<'_>, step: &Step, stop: &Stop) -> Html {
     }
     if !step.doors.is_empty() {
         let player = lesson.player.as_ref();
-        let by_hand = player.is_some_and(|player| !player.lesson().hands.is_empty());
+        let has_manual_steps = player.is_some_and(|player| !player.lesson().hands.is_empty());
         return html! {
             <>
-                { for step.doors.iter().enumerate().map(|(at, one)| door(s, stop, at, one)) }
-                if by_hand {
+                { for step.doors.iter().enumerate().map(|(at, item)| door(s, stop, at, item)) }
+                if has_manual_steps {
                     <p class="again">
                         <button data-testid="lesson-hands" onclick={s.on(Msg::Overlaid(Some(Overlay::Hands)))}>{ t!(w, "by-hand") }</button>
                         { for player.map(|player| terminal::copy(s, player)) }
@@ -304,16 +306,16 @@ fn hand(s: ViewContext<'_>, step: &Step, stop: &Stop) -> Html {
         };
     }
     let tasks: Vec<(usize, &ActionButton)> =
-        step.deeds.iter().enumerate().filter(|(_, deed)| deed.task.is_some()).collect();
+        step.deeds.iter().enumerate().filter(|(_, action)| action.task.is_some()).collect();
     // While tasks remain, their buttons are primary.
     let is_busy = lesson.has_work_left();
-    let leading = step.deeds.iter().enumerate().find(|(_, deed)| deed.task.is_none());
+    let leading = step.deeds.iter().enumerate().find(|(_, action)| action.task.is_none());
     html! {
         <>
-            { for tasks.iter().map(|(at, one)| deed(s, *at, one, is_busy && !one.begins_again(), stop.done.contains(at))) }
+            { for tasks.iter().map(|(at, item)| deed(s, *at, item, is_busy && !item.begins_again(), stop.done.contains(at))) }
             if step.clock.free { { by_hand(s) } }
-            if let Some((at, one)) = leading {
-                { deed(s, at, one, true, false) }
+            if let Some((at, item)) = leading {
+                { deed(s, at, item, true, false) }
             } else {
                 { main(s, if is_busy { "quiet" } else { "leads" }, if is_busy { t!(w, "leave-open") } else { t!(w, "go-on") }, press(Press::On)) }
             }
@@ -347,11 +349,11 @@ fn see_again(s: ViewContext<'_>, stop: &Stop) -> Html {
 }
 
 /// Renders a note if playback is much faster than simulated time.
-fn shortened(s: ViewContext<'_>, passes_ms: u64, lasts_ms: u64) -> Html {
-    if passes_ms < SHORTENED * lasts_ms {
+fn shortened(s: ViewContext<'_>, simulated_ms: u64, playback_ms: u64) -> Html {
+    if simulated_ms < SHORTENED * playback_ms {
         return Html::default();
     }
-    let (passes, lasts) = (seconds(passes_ms), seconds(lasts_ms));
+    let (passes, lasts) = (seconds(simulated_ms), seconds(playback_ms));
     html! { <span data-testid="shortened">{ t!(s.words, "shortened", passes = passes, lasts = lasts) }</span> }
 }
 
@@ -393,20 +395,26 @@ fn answer(s: ViewContext<'_>, stop: &Stop, at: usize, text: &Text, servers: bool
 }
 
 /// Renders an action button with its input fields.
-fn deed(s: ViewContext<'_>, at: usize, deed: &ActionButton, strong: bool, done: bool) -> Html {
+fn deed(
+    s: ViewContext<'_>,
+    at: usize,
+    action: &ActionButton,
+    is_primary: bool,
+    done: bool,
+) -> Html {
     let state = &s.page.lesson;
     let value = |blank: usize| {
         let typed = state.fields.get(&(at, blank)).cloned();
-        typed.unwrap_or_else(|| deed.blanks[blank].values.first().cloned().unwrap_or_default())
+        typed.unwrap_or_else(|| action.blanks[blank].values.first().cloned().unwrap_or_default())
     };
     let press = |filled: Vec<(String, String)>| {
-        Msg::Lesson(LessonMsg::Pressed(if deed.acts.is_empty() {
+        Msg::Lesson(LessonMsg::Pressed(if action.acts.is_empty() {
             Press::On
         } else {
             Press::Deed(at, filled)
         }))
     };
-    let label = plain(&deed.label);
+    let label = plain(&action.label);
     // The value most recently picked on this screen.
     let picked = state.player.as_ref().filter(|_| done).and_then(|player| {
         let mut presses = player.presses().iter().rev();
@@ -415,13 +423,13 @@ fn deed(s: ViewContext<'_>, at: usize, deed: &ActionButton, strong: bool, done: 
             _ => None,
         })
     });
-    if let Some(picks) = deed.blanks.first().filter(|blank| blank.picks) {
+    if let Some(picks) = action.blanks.first().filter(|blank| blank.picks) {
         return html! {
             <fieldset class="picks">
                 <legend>{ label.clone() }</legend>
                 <div class="one-of">{ for picks.values.iter().map(|pick| html! {
                     <button
-                        class={classes!("main", (!strong || picked.is_some()).then_some("quiet"), (picked.as_ref() == Some(pick)).then_some("picked"))}
+                        class={classes!("main", (!is_primary || picked.is_some()).then_some("quiet"), (picked.as_ref() == Some(pick)).then_some("picked"))}
                         aria-pressed={(picked.as_ref() == Some(pick)).to_string()}
                         data-testid="lesson-pick"
                         data-deed={at.to_string()}
@@ -434,13 +442,13 @@ fn deed(s: ViewContext<'_>, at: usize, deed: &ActionButton, strong: bool, done: 
         };
     }
     let filled: Vec<(String, String)> =
-        (0..deed.blanks.len()).map(|n| (deed.blanks[n].name.clone(), value(n))).collect();
+        (0..action.blanks.len()).map(|n| (action.blanks[n].name.clone(), value(n))).collect();
     let go = press(filled);
     let entered = go.clone();
     let onkeydown = s.link.batch_callback(move |e: KeyboardEvent| {
         (e.key() == "Enter").then(|| Event::Page(entered.clone()))
     });
-    let fields = (0..deed.blanks.len()).map(|n| {
+    let fields = (0..action.blanks.len()).map(|n| {
         let oninput = s.link.callback(move |e: InputEvent| {
             Event::Page(Msg::Lesson(LessonMsg::Field(at, n, platform::value_of_input(&e))))
         });
@@ -459,7 +467,7 @@ fn deed(s: ViewContext<'_>, at: usize, deed: &ActionButton, strong: bool, done: 
             />
         }
     });
-    let class = match (strong, deed.breaks()) {
+    let class = match (is_primary, action.breaks()) {
         (false, _) => "quiet",
         (true, true) => "breaks",
         (true, false) => "",
@@ -491,9 +499,9 @@ fn by_hand(s: ViewContext<'_>) -> Html {
 }
 
 /// Renders a link to the next lesson, the course map or the Lab.
-fn door(s: ViewContext<'_>, stop: &Stop, at: usize, door: &NextLink) -> Html {
+fn door(s: ViewContext<'_>, stop: &Stop, at: usize, link: &NextLink) -> Html {
     let w = s.words;
-    let (to, where_to) = match &door.to {
+    let (to, destination) = match &link.to {
         LinkTarget::Lesson(id) => {
             (format!("lesson-{id}"), t!(w, "door-lesson", n = id.trim_start_matches('0')))
         }
@@ -510,7 +518,7 @@ fn door(s: ViewContext<'_>, stop: &Stop, at: usize, door: &NextLink) -> Html {
             data-to={to}
             onclick={s.on(Msg::Lesson(LessonMsg::Door(at)))}
         >
-            <b>{ spans(s, stop, &door.label) }</b>{ where_to }
+            <b>{ spans(s, stop, &link.label) }</b>{ destination }
             <svg class="go" width="20" height="14" viewBox="0 0 20 14" aria-hidden="true"><path d="M1 7h17M12 1l6 6-6 6" /></svg>
         </button>
     }

@@ -68,7 +68,7 @@ fn number(entry: &Entry) -> String {
 
 fn cell(s: ViewContext<'_>, entry: &Entry, status: Status) -> Html {
     let w = s.words;
-    let says = match status {
+    let status_text = match status {
         Status::New => t!(w, "minutes", n = entry.minutes),
         Status::Begun(screen) => t!(w, "status-begun", n = screen + 1, of = entry.screens.len()),
         Status::Passed => t!(w, "status-passed"),
@@ -93,7 +93,7 @@ fn cell(s: ViewContext<'_>, entry: &Entry, status: Status) -> Html {
             <svg viewBox="0 0 200 112" aria-hidden="true"><use href={platform::file(&format!("lessons/{}.svg#picture", entry.id))} /></svg>
             <b><i>{ number(entry) }</i>{ entry.title.clone() }</b>
             <span class="can">{ entry.can.clone() }</span>
-            <span class="status">{ says }</span>
+            <span class="status">{ status_text }</span>
             { for bars }
         </a>
     }

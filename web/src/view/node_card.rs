@@ -23,13 +23,13 @@ pub(super) fn node_card(s: ViewContext<'_>, host: HostIdx) -> Html {
     let id = id_of(&s.run.picture, host).map(|id| id.to_string());
     let id = id.into_iter().chain(name.map(Into::into)).collect::<Vec<String>>().join(" ");
     let Some(view) = s.run.picture.view(host) else {
-        let is_copy = s.run.scene.node(host).is_some_and(|node| node.role == Role::Replica);
+        let is_replica = s.run.scene.node(host).is_some_and(|node| node.role == Role::Replica);
         return html! {
             <div class="node-card">
                 <p class="mono id">{ id }</p>
                 <p data-testid="stopped">{ match s.run.scene.node(host).and_then(|node| status::heir(s, node)) {
                     Some(new) => t!(w, "node-stopped-replaced", port = port.to_string(), new = new.port.to_string()),
-                    None if is_copy => t!(w, "node-stopped-copy"),
+                    None if is_replica => t!(w, "node-stopped-copy"),
                     None if s.run.picture.keeps => t!(w, "node-stopped-keeps"),
                     None => t!(w, "node-stopped"),
                 } }</p>

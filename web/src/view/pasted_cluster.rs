@@ -19,11 +19,11 @@ use crate::{
 pub(super) fn own(s: ViewContext<'_>, form: &Form) -> Html {
     let w = s.words;
     let text = form.values.first().cloned().unwrap_or_default();
-    let said = (!text.trim().is_empty()).then(|| {
+    let summary = (!text.trim().is_empty()).then(|| {
         match understood(w, &text).map_err(|error| error.to_string()) {
-            Ok(said) => html! {
+            Ok(summary) => html! {
                 <>
-                    <p data-testid="own-said" role="status">{ said }</p>
+                    <p data-testid="own-said" role="status">{ summary }</p>
                     <p class="quiet-text">{ t!(w, "own-assumed") }</p>
                 </>
             },
@@ -50,7 +50,7 @@ pub(super) fn own(s: ViewContext<'_>, form: &Form) -> Html {
             <code>{ "redis-cli -p 7000 cluster nodes" }</code>
             <textarea id="own" data-testid="own-text" aria-label="CLUSTER NODES" spellcheck="false" value={text} {oninput} />
             { for status.map(|it| state_line(s, it.state.id(), &it.text)) }
-            { for said }
+            { for summary }
             <button type="submit" class="main" data-testid="form-done">{ t!(w, "do-it") }</button>
             <button type="button" class="main quiet" data-testid="form-cancel" onclick={s.on(Msg::LetGo)}>{ t!(w, "cancel") }</button>
         </form>

@@ -13,12 +13,12 @@ use crate::{
 
 /// Renders the projector screen.
 pub(super) fn wall(s: ViewContext<'_>, canvas: &NodeRef) -> Html {
-    let (lead, said) = says(s);
+    let (lead, headline) = says(s);
     html! {
         <>
             <main class="words wall">
                 <div class="told" aria-live="polite">
-                    <h1 class="say" data-testid="now">{ sentence(s, &said) }</h1>
+                    <h1 class="say" data-testid="now">{ sentence(s, &headline) }</h1>
                     { for lead.map(|text| html! { <p class="aside">{ sentence(s, &text) }</p> }) }
                 </div>
                 <div class="hand">{ press(s) }</div>
@@ -34,18 +34,18 @@ pub(super) fn says(s: ViewContext<'_>) -> (Option<String>, String) {
     let history = s.run.sim.history();
     let here = |mark: &Mark| mark.at == s.run.now() && mark.kind != MarkKind::Serving;
     let mark = history.news().into_iter().find(here);
-    let told = mark.and_then(|mark| Some(tell(s, mark.kind, history.item(mark.seq)?)));
-    let whole = || status::of_cluster(s);
+    let event_text = mark.and_then(|mark| Some(tell(s, mark.kind, history.item(mark.seq)?)));
+    let cluster_status = || status::of_cluster(s);
     // Once the cluster has settled, its status becomes the headline.
     let is_over = matches!(&s.run.coming, Some(NextPress::Deed(_)));
     let is_calm = matches!(&s.run.coming, Some(NextPress::Deed(Action::Kill(_))));
     let cost = if is_calm { summary(s) } else { None };
-    match (cost, told, &s.run.situation) {
-        (Some(cost), ..) => (Some(cost), whole()),
-        (None, Some((news, _)), _) if is_over => (Some(news), whole()),
-        (None, Some((news, note)), _) => (Some(note.unwrap_or_else(whole)), news),
+    match (cost, event_text, &s.run.situation) {
+        (Some(cost), ..) => (Some(cost), cluster_status()),
+        (None, Some((news, _)), _) if is_over => (Some(news), cluster_status()),
+        (None, Some((news, note)), _) => (Some(note.unwrap_or_else(cluster_status)), news),
         (None, None, Some(one)) => (Some(one.story.clone()), one.question.clone()),
-        (None, None, None) => (None, whole()),
+        (None, None, None) => (None, cluster_status()),
     }
 }
 
@@ -65,8 +65,8 @@ fn tell(s: ViewContext<'_>, kind: MarkKind, record: &Record) -> (String, Option<
     let who = who.map(|host| picture.port(host).to_string()).unwrap_or_default();
     let subject = subject.map(|id| picture.name(id)).unwrap_or_default();
     let args = [("who", who.into()), ("subject", subject.into())];
-    let text = |front: &str| {
-        let key = format!("{front}-{id}");
+    let text = |prefix: &str| {
+        let key = format!("{prefix}-{id}");
         w.has(&key).then(|| w.say(&key, &args))
     };
     (text("wall-say").unwrap_or_else(|| reason::record(w, picture, record)), text("wall"))

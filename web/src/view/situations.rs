@@ -50,7 +50,7 @@ pub(super) fn situations(s: ViewContext<'_>) -> Html {
     let all = || s.page.situations.iter().enumerate();
     let pairs = || all().filter(|(_, one)| one.beside.is_some());
     let titled = all().filter(|(_, one)| !one.title.is_empty() && one.beside.is_none());
-    let (noes, others): (Vec<_>, Vec<_>) = titled.partition(|(_, one)| one.about.is_some());
+    let (refusals, others): (Vec<_>, Vec<_>) = titled.partition(|(_, one)| one.about.is_some());
     html! {
         <main class="map" data-testid="situations">
             <div class="map-head"><h1 class="say">{ t!(s.words, "situations-title") }</h1></div>
@@ -60,9 +60,9 @@ pub(super) fn situations(s: ViewContext<'_>) -> Html {
                 { versions::mine(s) }
                 <div class="shelf" data-testid="situations-versions">{ for pairs().map(card) }</div>
             }
-            if !noes.is_empty() {
+            if !refusals.is_empty() {
                 <h2 class="say">{ t!(s.words, "situations-no") }</h2>
-                <div class="shelf">{ for noes.into_iter().map(card) }</div>
+                <div class="shelf">{ for refusals.into_iter().map(card) }</div>
                 <h2 class="say">{ t!(s.words, "situations-rules") }</h2>
                 <div class="shelf rules">{ for all().filter_map(rule) }</div>
             }

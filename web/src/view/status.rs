@@ -58,18 +58,18 @@ pub(super) fn opens(s: ViewContext<'_>) -> bool {
 
 /// Renders a situation's question and what to watch for. At the start, adds its story and play
 /// button.
-fn situation(s: ViewContext<'_>, one: &Situation) -> Html {
-    let tells = opens(s) || one.watch.is_empty();
+fn situation(s: ViewContext<'_>, situation: &Situation) -> Html {
+    let shows_story = opens(s) || situation.watch.is_empty();
     html! {
         <>
             { for back(s).map(|link| html! { <p class="way-back">{ link }</p> }) }
-            if tells { <p class="aside" data-testid="story">{ one.story.clone() }</p> }
-            if !one.watch.is_empty() {
-                <p class="aside" data-testid="watch"><b>{ t!(s.words, "watch-for") }</b>{ one.watch.clone() }</p>
+            if shows_story { <p class="aside" data-testid="story">{ situation.story.clone() }</p> }
+            if !situation.watch.is_empty() {
+                <p class="aside" data-testid="watch"><b>{ t!(s.words, "watch-for") }</b>{ situation.watch.clone() }</p>
             }
-            <p class="ask">{ one.question.clone() }</p>
+            <p class="ask">{ situation.question.clone() }</p>
             // At the start, the version facts would reveal the answer.
-            if !opens(s) { { versions::block(s, &versions::among(s, &one.versions)) } }
+            if !opens(s) { { versions::block(s, &versions::among(s, &situation.versions)) } }
             if opens(s) { { begin(s) } }
             { for explain::facts(s) }
         </>
@@ -97,11 +97,11 @@ fn full_disks(s: ViewContext<'_>) -> Option<String> {
 pub(super) fn lab_task(s: ViewContext<'_>) -> Option<Html> {
     let lesson = &s.page.lesson;
     let lab_task = s.run.lab_task.as_ref()?;
-    let (door, stop) = (lesson.screen()?.doors.get(lab_task.door)?, lesson.stop()?);
+    let (link, stop) = (lesson.screen()?.doors.get(lab_task.door)?, lesson.stop()?);
     Some(html! {
         <p class="ask errand" data-testid="errand" data-done={lab_task.is_done.to_string()}>
-            if lab_task.is_done { { "✓ " }{ prose::spans(s, stop, &door.learned) } }
-            else { { prose::spans(s, stop, &door.label) } }
+            if lab_task.is_done { { "✓ " }{ prose::spans(s, stop, &link.learned) } }
+            else { { prose::spans(s, stop, &link.label) } }
             <span class="ways">
                 { for back(s) }
                 if s.page.focus().is_some() {
@@ -174,10 +174,10 @@ pub(super) fn of_selected(s: ViewContext<'_>) -> Option<String> {
 /// Returns the node that took over a dead master's slots.
 pub(super) fn heir<'a>(s: ViewContext<'a>, dead: &NodeGlyph) -> Option<&'a NodeGlyph> {
     let was_master = !dead.up && !matches!(dead.role, Role::Voter | Role::Replica);
-    let is_heir = |other: &&NodeGlyph| {
+    let is_successor = |other: &&NodeGlyph| {
         other.role == Role::Voter && other.shard.is_some() && other.shard == dead.shard
     };
-    s.run.scene.nodes.iter().find(is_heir).filter(|_| was_master)
+    s.run.scene.nodes.iter().find(is_successor).filter(|_| was_master)
 }
 
 fn of_node(s: ViewContext<'_>, node: &NodeGlyph) -> String {
@@ -193,7 +193,7 @@ fn of_node(s: ViewContext<'_>, node: &NodeGlyph) -> String {
         .collect();
     let names = copies.join(&t!(w, "list"));
     let mut nodes = s.run.scene.nodes.iter();
-    let has_living_copy = nodes.any(|other| other.master == Some(node.host) && other.up);
+    let has_live_replica = nodes.any(|other| other.master == Some(node.host) && other.up);
     match (node.role, node.up) {
         (Role::Voter, true) if node.lid => {
             t!(w, "now-master-closed", port = port, slots = slots_of(s, node.host))
@@ -210,7 +210,7 @@ fn of_node(s: ViewContext<'_>, node: &NodeGlyph) -> String {
             copies = names
         ),
         (Role::Voter, false) if copies.is_empty() => t!(w, "now-dead-alone", port = port),
-        (Role::Voter, false) if !has_living_copy => t!(w, "now-dead-all", port = port),
+        (Role::Voter, false) if !has_live_replica => t!(w, "now-dead-all", port = port),
         (Role::Voter, false) => t!(w, "now-dead", port = port, n = copies.len(), copies = names),
         (Role::Replica, false) => t!(w, "now-dead-replica", port = port),
         (_, false) => match heir(s, node) {
@@ -240,11 +240,11 @@ pub(super) fn of_cluster(s: ViewContext<'_>) -> String {
         scene.voters > 0 && node.role == Role::Empty && is_stranger(&s.run.picture, node.host)
     };
     let here = scene.nodes.iter().filter(|node| !node.gone && !outside(node));
-    let (living, closed) = here
+    let (running, closed) = here
         .clone()
         .filter(|n| n.up)
         .fold((0_u64, 0_u64), |(all, closed), node| (all + 1, closed + u64::from(node.lid)));
-    if living == 0 {
+    if running == 0 {
         return t!(w, "now-nobody");
     }
     if scene.uncovered == 16_384 {

@@ -43,7 +43,7 @@ pub(super) fn entry(s: ViewContext<'_>) -> Html {
         })
     });
     let typing = &lesson.typing;
-    let invites = match &typing.failure {
+    let hint = match &typing.failure {
         Some(error) => t!(s.words, "terminal-failed", error = error.to_string()),
         None => t!(s.words, "terminal-type"),
     };
@@ -51,7 +51,7 @@ pub(super) fn entry(s: ViewContext<'_>) -> Html {
     html! {
         <form class="console-entry typing" data-testid="terminal-entry" aria-busy={typing.is_busy().to_string()} {onkeydown} {onsubmit}>
             <label for={INPUT_ID}>{ prompt }</label>
-            <input id={INPUT_ID} data-testid="terminal-line" autocomplete="off" autocapitalize="off" autocorrect="off" spellcheck="false" aria-label={invites.clone()} placeholder={invites} />
+            <input id={INPUT_ID} data-testid="terminal-line" autocomplete="off" autocapitalize="off" autocorrect="off" spellcheck="false" aria-label={hint.clone()} placeholder={hint} />
         </form>
     }
 }
@@ -71,8 +71,8 @@ fn transcript(s: ViewContext<'_>) -> Option<Html> {
     (!rows.is_empty()).then(|| rows.into_iter().collect())
 }
 
-fn row(line: &str, said: String) -> Html {
-    html! { <><b>{ "$" }{ for line.split(' ').map(whole) }</b>{ said }</> }
+fn row(line: &str, output: String) -> Html {
+    html! { <><b>{ "$" }{ for line.split(' ').map(whole) }</b>{ output }</> }
 }
 
 /// Renders the terminal for `stop`, or for the next stop during a transition. Task screens show it
@@ -82,32 +82,36 @@ pub(super) fn terminal(s: ViewContext<'_>, step: &Step, stop: &Stop) -> Html {
     let stop = next.unwrap_or(stop);
     // The last screen needs the space for its links. A projector has no space either, so it shows
     // the terminal only for tasks that query nodes one by one.
-    let asks = step.deeds.iter().any(|deed| deed.task.is_some() && !deed.blanks.is_empty());
-    let is_shown = s.page.staging.shows(&Layer::Shell) && (asks || !s.page.settings.on_wall());
+    let queries_nodes =
+        step.deeds.iter().any(|action| action.task.is_some() && !action.blanks.is_empty());
+    let is_shown =
+        s.page.staging.shows(&Layer::Shell) && (queries_nodes || !s.page.settings.on_wall());
     if !is_shown || !step.doors.is_empty() {
         return Html::default();
     }
-    let has_tasks = step.deeds.iter().any(|deed| deed.task.is_some());
+    let has_tasks = step.deeds.iter().any(|action| action.task.is_some());
     if stop.typed.is_empty() {
         // Show the placeholder only if some button runs a command.
         let types = |act: &String| act.starts_with("command ");
-        let mut tasks = step.deeds.iter().filter(|deed| deed.task.is_some());
-        let says = tasks.any(|deed| !deed.lines.is_empty() || deed.acts.iter().any(types));
+        let mut tasks = step.deeds.iter().filter(|action| action.task.is_some());
+        let runs_commands =
+            tasks.any(|action| !action.lines.is_empty() || action.acts.iter().any(types));
         return html! {
-            if says { <p class="command terminal steady empty" data-testid="terminal-empty">{ t!(s.words, "terminal-empty") }</p> }
+            if runs_commands { <p class="command terminal steady empty" data-testid="terminal-empty">{ t!(s.words, "terminal-empty") }</p> }
         };
     }
-    let talks = &s.run.details.talks;
+    let exchanges = &s.run.details.talks;
     // One line can expand to many commands, in which case replies cannot be matched by index.
-    let answers = talks.len() == stop.typed.len();
+    let is_one_to_one = exchanges.len() == stop.typed.len();
     let lines = stop.typed.iter().enumerate().map(|(at, line)| {
-        let same = |talk: &&CommandExchange| line.ends_with(&talk.words.join(" "));
-        let talk = if answers { talks.get(at) } else { talks.iter().rev().find(same) };
+        let same = |exchange: &&CommandExchange| line.ends_with(&exchange.words.join(" "));
+        let exchange =
+            if is_one_to_one { exchanges.get(at) } else { exchanges.iter().rev().find(same) };
         // Emulate `| grep`.
-        let wanted = line.split_once("| grep ").map_or("", |(_, wanted)| wanted);
-        let said = talk.and_then(|talk| talk.answer.as_deref()).unwrap_or_default();
-        let said = said.lines().filter(|line| line.contains(wanted)).take(ANSWER_LINES);
-        row(line, said.flat_map(|line| [line, "\n"]).collect())
+        let pattern = line.split_once("| grep ").map_or("", |(_, pattern)| pattern);
+        let reply = exchange.and_then(|exchange| exchange.answer.as_deref()).unwrap_or_default();
+        let reply = reply.lines().filter(|line| line.contains(pattern)).take(ANSWER_LINES);
+        row(line, reply.flat_map(|line| [line, "\n"]).collect())
     });
     let lines = transcript(s).unwrap_or_else(|| lines.collect());
     let class = classes!("command", "terminal", has_tasks.then_some("steady"));

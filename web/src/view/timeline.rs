@@ -43,9 +43,13 @@ pub(super) fn transport(s: ViewContext<'_>) -> Html {
         };
     let playing = page.play.playing;
     let play_text = if playing { t!(w, "pause") } else { t!(w, "play") };
-    let deed = |id: &'static str, key: &'static str, text: String, deed: QuickAction, on: bool| {
+    let action = |id: &'static str,
+                  key: &'static str,
+                  text: String,
+                  action: QuickAction,
+                  enabled: bool| {
         html! {
-            <button class="quiet" data-testid={id} disabled={!on} title={format!("{text} ({key})")} onclick={s.on(Msg::Did(deed))}>{ text }</button>
+            <button class="quiet" data-testid={id} disabled={!enabled} title={format!("{text} ({key})")} onclick={s.on(Msg::Did(action))}>{ text }</button>
         }
     };
     html! {
@@ -65,9 +69,9 @@ pub(super) fn transport(s: ViewContext<'_>) -> Html {
             { speed(s) }
             <span class="grow" />
             if s.run.branches.can_redo() {
-                { deed("action-redo", "", t!(w, "redo"), QuickAction::Redo, true) }
+                { action("action-redo", "", t!(w, "redo"), QuickAction::Redo, true) }
             }
-            { deed("action-undo", "Ctrl+Z", t!(w, "undo"), QuickAction::Undo, s.run.branches.can_undo(&s.run.sim)) }
+            { action("action-undo", "Ctrl+Z", t!(w, "undo"), QuickAction::Undo, s.run.branches.can_undo(&s.run.sim)) }
         </div>
     }
 }
@@ -141,9 +145,9 @@ pub(super) fn futures(s: ViewContext<'_>) -> Html {
     }
     let here = s.run.branches.here.id;
     let there = beside.map(|beside| beside.branches.here.id);
-    let apart = Apart::of(all.iter().map(|(origin, sim)| (origin, *sim)));
+    let differences = Apart::of(all.iter().map(|(origin, sim)| (origin, *sim)));
     let chips = all.iter().map(|(origin, sim)| {
-        let text = name(s, sim, origin, apart);
+        let text = name(s, sim, origin, differences);
         let is_here = origin.id == here || Some(origin.id) == there;
         let title =
             t!(s.words, "future-since", what = text.clone(), seconds = origin.parted.to_string());
@@ -196,17 +200,17 @@ impl Apart {
 }
 
 /// Returns a label that distinguishes a branch from the others.
-pub(super) fn name(s: ViewContext<'_>, sim: &Sim, origin: &Origin, apart: Apart) -> String {
-    let what = what_of(s, sim, origin, apart);
-    if !apart.versioned {
+pub(super) fn name(s: ViewContext<'_>, sim: &Sim, origin: &Origin, differences: Apart) -> String {
+    let what = what_of(s, sim, origin, differences);
+    if !differences.versioned {
         return what;
     }
     format!("{} · {what}", versions::name(s, like_of(sim.world().plan())))
 }
 
 /// Returns a branch's label without the version.
-fn what_of(s: ViewContext<'_>, sim: &Sim, origin: &Origin, apart: Apart) -> String {
-    let Apart { sized, ruled, changed, .. } = apart;
+fn what_of(s: ViewContext<'_>, sim: &Sim, origin: &Origin, differences: Apart) -> String {
+    let Apart { sized, ruled, changed, .. } = differences;
     if changed && origin.parted == Instant::ZERO {
         return t!(s.words, "future-first");
     }
@@ -218,16 +222,16 @@ fn what_of(s: ViewContext<'_>, sim: &Sim, origin: &Origin, apart: Apart) -> Stri
         };
     }
     // Host indices are specific to each branch.
-    let tell = |deed| reason::act(s.words, &Picture::of(sim.world()), deed);
+    let describe = |action| reason::act(s.words, &Picture::of(sim.world()), action);
     let without = origin.without.as_ref();
-    let without = without.map(|deed| t!(s.words, "future-without", what = tell(deed)));
-    let parted = origin.parted;
-    let deed = without.or_else(|| sim.first_deed_since(parted, origin.shared).map(tell));
+    let without = without.map(|action| t!(s.words, "future-without", what = describe(action)));
+    let forked_at = origin.parted;
+    let action = without.or_else(|| sim.first_deed_since(forked_at, origin.shared).map(describe));
     let masters = sim.world().plan().nodes.iter().filter(|node| !node.slots.is_empty()).count();
     let w = s.words;
     let size = (sized && masters > 0).then(|| t!(w, "future-size", n = masters));
-    let deed = deed.or_else(|| {
-        size.is_none().then(|| match parted.as_millis() {
+    let action = action.or_else(|| {
+        size.is_none().then(|| match forked_at.as_millis() {
             0 => t!(w, "future-untouched"),
             ms => t!(w, "future-plain", seconds = seconds(ms)),
         })
@@ -235,7 +239,7 @@ fn what_of(s: ViewContext<'_>, sim: &Sim, origin: &Origin, apart: Apart) -> Stri
     let lost: u64 = (0..sim.world().apps()).filter_map(|n| Some(sim.world().ledger(n)?.lost)).sum();
     let lost = (lost > 0).then(|| t!(w, "app-lost", n = lost));
     // The distinguishing part comes first, because long labels are truncated.
-    deed.into_iter().chain(lost).chain(size).collect::<Vec<_>>().join(" · ")
+    action.into_iter().chain(lost).chain(size).collect::<Vec<_>>().join(" · ")
 }
 
 /// Renders the timeline below the stage, as wide as the slot bar. Writes, marks, lanes and the
@@ -358,11 +362,11 @@ fn marks(
 
 /// Plots the fraction of sampled futures that end badly. Full height means all of them.
 fn forecast(
-    outlook: Option<&Forecaster>,
+    forecaster: Option<&Forecaster>,
     class: &'static str,
     place: &dyn Fn(Instant) -> u64,
 ) -> Html {
-    let odds = outlook.map(Forecaster::odds).unwrap_or_default();
+    let odds = forecaster.map(Forecaster::odds).unwrap_or_default();
     let Some((first, last)) = odds.first().zip(odds.last()) else { return Html::default() };
     let top = odds.iter().map(|one| format!("L{} {}", place(one.at), 16 - 16 * one.bad / one.of));
     let path = format!("M{} 16{}V16z", place(first.at), top.collect::<String>());

@@ -75,10 +75,10 @@ fn side(
 ) -> Html {
     let like = s.run.like();
     // Hide the version facts until the story ends, because they would reveal the answer.
-    let told = story.filter(|one| s.run.now() >= one.ends);
-    let facts = told.map(|one| versions::among(s, &one.versions)).unwrap_or_default();
+    let finished_story = story.filter(|one| s.run.now() >= one.ends);
+    let facts = finished_story.map(|one| versions::among(s, &one.versions)).unwrap_or_default();
     let is_mine = s.page.settings.servers == Some(like);
-    let reading = match open {
+    let panel = match open {
         Tab::Log => log::log(s),
         Tab::Matrix => matrix::matrix(s),
         Tab::Console => console::said(s),
@@ -98,7 +98,7 @@ fn side(
             </div>
             <p class="said-of">{ status::of_cluster(s) }<br />{ compare::counts(s, &s.run.judge(&[])) }</p>
             if matches!(open, Tab::Node | Tab::Console) { { stage::stage(s, canvas) } }
-            <div class={classes!("side-reading", tab_name(open))} tabindex="0">{ reading }</div>
+            <div class={classes!("side-reading", tab_name(open))} tabindex="0">{ panel }</div>
         </section>
     }
 }

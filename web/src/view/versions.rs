@@ -108,10 +108,10 @@ pub(super) fn block(s: ViewContext<'_>, facts: &[&LocalizedFact]) -> Html {
 }
 
 /// Renders a tooltip with an optional definition and the facts for each version.
-pub(super) fn note(s: ViewContext<'_>, means: Option<&str>, facts: &[&LocalizedFact]) -> Html {
+pub(super) fn note(s: ViewContext<'_>, definition: Option<&str>, facts: &[&LocalizedFact]) -> Html {
     html! {
         <span class="word-note">
-            { for means.map(|text| html! { <span class="told-fact">{ text }</span> }) }
+            { for definition.map(|text| html! { <span class="told-fact">{ text }</span> }) }
             { for facts.iter().map(|fact| lines(s, fact, false)) }
             <span class="told-fact" data-testid="plays-like">{ t!(s.words, "plays-like", rules = behaves(s)) }</span>
             { mine(s) }

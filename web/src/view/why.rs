@@ -28,24 +28,24 @@ const TRY_MS: u64 = 500;
 pub(super) fn why(s: ViewContext<'_>) -> Html {
     let situation = s.run.situation.as_ref();
     // Show a situation's story only with the decision that it is about.
-    let told =
+    let story =
         situation.filter(|one| one.about.is_some_and(|about| s.run.asked == Some(about.into())));
     html! {
         <>
-            if let Some(one) = told {
+            if let Some(one) = story {
                 { for status::back(s).map(|link| html! { <p class="way-back">{ link }</p> }) }
                 <p class="aside" data-testid="watch">{ one.story.clone() }</p>
                 <p class="ask">{ one.question.clone() }</p>
             }
             { answer(s) }
-            { for told.map(|one| beside_card(s, one)) }
+            { for story.map(|one| beside_card(s, one)) }
         </>
     }
 }
 
 /// Renders the situation's version facts, except those already on the card.
-fn beside_card(s: ViewContext<'_>, one: &Situation) -> Html {
-    let mut facts = versions::among(s, &one.versions);
+fn beside_card(s: ViewContext<'_>, situation: &Situation) -> Html {
+    let mut facts = versions::among(s, &situation.versions);
     let card = match s.run.asked {
         Some(WhyQuestion::Record(seq)) => {
             s.run.sim.history().decision(seq).map(|(_, it)| it.card().id)
@@ -127,7 +127,7 @@ fn card(
     };
     let port = who.map(|h| s.run.picture.port(h).to_string()).unwrap_or_default();
     let reached = card.guards.iter().position(|guard| guard.outcome == Outcome::NotReached);
-    let (asked, rest) = card.guards.split_at(reached.unwrap_or(card.guards.len()));
+    let (evaluated, rest) = card.guards.split_at(reached.unwrap_or(card.guards.len()));
     html! {
         <article
             class="why-card"
@@ -139,9 +139,9 @@ fn card(
             <header><h3>{ reason::decision(w, &s.run.picture, who, &card) }</h3></header>
             { change(s, &card) }
             { inevitable(s) }
-            if !asked.is_empty() {
-                <ol class="guards">{ for asked.iter().map(|g| guard(s, g)) }</ol>
-                if asked.iter().any(|g| g.outcome == Outcome::Failed) {
+            if !evaluated.is_empty() {
+                <ol class="guards">{ for evaluated.iter().map(|g| guard(s, g)) }</ol>
+                if evaluated.iter().any(|g| g.outcome == Outcome::Failed) {
                     <p class="hint signs-of">{ t!(w, "guard-signs") }</p>
                 }
             }
@@ -298,10 +298,10 @@ fn voted_for(s: ViewContext<'_>, refusal: &Record, refused: &VoteVerdict) -> Opt
 /// was found, or else a general description.
 fn change(s: ViewContext<'_>, card: &Card) -> Html {
     let (w, turning) = (s.words, &s.run.turning);
-    if let Some(turned) = turning.found().filter(|_| turning.is_about(card)) {
+    if let Some(counterfactual) = turning.found().filter(|_| turning.is_about(card)) {
         return html! {
             <p class="change">
-                { otherwise(s, turned) }{ " " }
+                { otherwise(s, counterfactual) }{ " " }
                 <button class="link" data-testid="turn" onclick={s.on(Msg::Turned)}>{ t!(w, "turn-see") }</button>
             </p>
         };
@@ -367,16 +367,18 @@ fn deed_at(s: ViewContext<'_>, at: Instant) -> Option<String> {
     })
 }
 
-fn otherwise(s: ViewContext<'_>, turned: &Counterfactual) -> String {
+fn otherwise(s: ViewContext<'_>, counterfactual: &Counterfactual) -> String {
     let w = s.words;
-    let did = |entry: &TimedAction| reason::act(w, &s.run.picture, &entry.action);
-    match &turned.change {
-        Change::Wait => t!(w, "turn-wait", at = turned.at.to_string()),
-        Change::Without(entry) => t!(w, "turn-without", what = did(entry)),
+    let describe = |entry: &TimedAction| reason::act(w, &s.run.picture, &entry.action);
+    match &counterfactual.change {
+        Change::Wait => t!(w, "turn-wait", at = counterfactual.at.to_string()),
+        Change::Without(entry) => t!(w, "turn-without", what = describe(entry)),
         Change::Later(entry, ms) => {
-            t!(w, "turn-later", what = did(entry), seconds = seconds(*ms))
+            t!(w, "turn-later", what = describe(entry), seconds = seconds(*ms))
         }
-        Change::Also(entry) => t!(w, "turn-also", what = did(entry), at = entry.at.to_string()),
+        Change::Also(entry) => {
+            t!(w, "turn-also", what = describe(entry), at = entry.at.to_string())
+        }
     }
 }
 

@@ -135,9 +135,10 @@ pub(super) fn why_lost(s: ViewContext<'_>, app: u16, number: u64) -> Html {
         html! { <li {class}><span class="sign">{ sign }</span><span class="guard-text">{ text }</span><span class="numbers">{ when }</span></li> }
     };
     let loss_cause = ledger::loss_cause(history, &s.run.picture, write);
-    let copied = write.copied.filter(|(at, _)| loss_cause.is_none_or(|(doomed, ..)| *at < doomed));
-    let trouble = copied.is_none().then(|| ledger::trouble(history, write)).flatten();
-    let cause = trouble
+    let copied =
+        write.copied.filter(|(at, _)| loss_cause.is_none_or(|(lost_at, ..)| *at < lost_at));
+    let fault = copied.is_none().then(|| ledger::trouble(history, write)).flatten();
+    let cause = fault
         .map(|(at, action)| step(Some(at), reason::act(w, &s.run.picture, action), "not-reached"));
     // The write may reach the replica before the client receives `OK`.
     let (early, late) = match copied {
