@@ -68,7 +68,7 @@ for (const [at, one] of shown.entries()) {
 // An answer that has to be scrolled to is never chosen.
 for (const answer of document.querySelectorAll('[data-testid=lesson-answer]')) {
   const { top, bottom } = answer.getBoundingClientRect();
-  const edge = answer.closest('.words').getBoundingClientRect().bottom;
+  const edge = answer.closest('.text-column').getBoundingClientRect().bottom;
   if ((top + bottom) / 2 > edge) found.add(`an answer below the edge: “${short(answer.textContent)}”`);
 }
 

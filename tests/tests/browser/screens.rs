@@ -143,7 +143,7 @@ async fn every_tool(page: &Page, found: &mut Vec<String>) {
 }
 
 /// The button of a Lab action.
-const POWER: &str = ".power";
+const POWER: &str = ".lab-action";
 
 #[test]
 fn every_screen_can_be_read_on_a_desk_in_english() {

@@ -27,7 +27,7 @@ fn my_version_is_kept_marked_and_played_beside_another() {
         assert_eq!(page.count(&id("fact-yours")).await, 0);
         page.click(&fact).await;
         page.click(&format!("{fact} {}", of("my-servers", "valkey-9"))).await;
-        let below = format!(".told > .versions {}", of("fact-yours", "valkey-9"));
+        let below = format!(".narration > .versions {}", of("fact-yours", "valkey-9"));
         page.await_there(&below).await;
         assert!(page.text(&below).await.unwrap().contains("SHUTDOWN FAILOVER hands over"));
         page.poll("the choice to be kept", async || {

@@ -280,13 +280,13 @@ impl Component for App {
         let read = (page.lesson.shown, page.tab, page.run.asked, page.run.branches.here.id);
         if self.read != read {
             self.read = read;
-            platform::scroll_to_top(".words");
+            platform::scroll_to_top(".text-column");
             platform::scroll_to_top(".reading");
             // Answers stand below what was asked.
             platform::scroll_to_end(".terminal");
-            platform::scroll_to_end(".words:has(.typing :focus)");
+            platform::scroll_to_end(".text-column:has(.typing :focus)");
             // On a phone the terminal lies below the buttons, and a task is about its answer.
-            platform::scroll_to_end(".words:has(.terminal.steady:not(.empty)):has(.picked)");
+            platform::scroll_to_end(".text-column:has(.terminal.steady:not(.empty)):has(.picked)");
         }
         let shelf = matches!(page.route, Route::Situations { .. }) && !page.situations.is_empty();
         if shelf && !core::mem::replace(&mut self.on_shelf, shelf) {

@@ -39,7 +39,7 @@ pub(super) fn attach(s: ViewContext<'_>, canvas: &NodeRef) -> Html {
     let is_lost = attached.bridge == AttachState::Lost;
     html! {
         <>
-            <main class="words bench" data-testid="attach" data-state={state}>
+            <main class="text-column lab-column" data-testid="attach" data-state={state}>
                 <h1 class="views">{ t!(w, "attach-of", at = attached.living.report.through.as_str()) }</h1>
                 <div class="reading node" tabindex="0">
                     <div class="whole">
@@ -48,7 +48,7 @@ pub(super) fn attach(s: ViewContext<'_>, canvas: &NodeRef) -> Html {
                         <p class="say" data-testid="now" aria-live="polite">{ sentence(s, &so(s, is_lost)) }</p>
                     </div>
                 </div>
-                <div class="hand" tabindex="0">
+                <div class="action-area" tabindex="0">
                     if is_lost {
                         <p class="aside">{ t!(w, "attach-again") }</p>
                         <code class="command">{ format!("slotscope attach {}", attached.living.report.through) }</code>

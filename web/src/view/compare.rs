@@ -40,7 +40,7 @@ pub(super) fn compare(s: ViewContext<'_>, beside: &Run, canvas: &NodeRef, other:
         html! {
             <section class={classes!("half", class)} aria-label={name.clone()}>
                 <h2>{ name }</h2>
-                <p class="said-of">
+                <p class="side-status">
                     { status::of_cluster(side) }{ " " }{ counts(side, &judgement) }<br />{ for told(side, judgement.took_over) }
                 </p>
                 { for judgement.promises.iter().map(|(one, state)| promised(side, *one, *state)) }

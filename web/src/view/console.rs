@@ -41,7 +41,7 @@ pub(super) fn said(s: ViewContext<'_>) -> Html {
     // Newest first: the stylesheet reverses the order, which keeps the newest entry in view.
     entries.reverse();
     html! {
-        <div class="console-said" data-testid="console-said" role="log">
+        <div class="console-transcript" data-testid="console-said" role="log">
             { ready(s) }
             if entries.is_empty() { <p class="hint">{ t!(s.words, "console-empty") }</p> }
             { for entries }
@@ -269,7 +269,7 @@ fn needle(s: ViewContext<'_>) -> Html {
     let owner = segment.and_then(|segment| Some((segment.owner?, segment.shard)));
     let [before, hashed, after] = &needle.key;
     html! {
-        <p class="console-needle" data-testid="console-needle" data-slot={slot.to_string()}>
+        <p class="console-slot" data-testid="console-needle" data-slot={slot.to_string()}>
             <span class="dim">{ before }</span><u>{ hashed }</u><span class="dim">{ after }</span>
             { format!(" → CRC16 0x{:04X} → mod 16384 → ", needle.crc) }<b>{ slot }</b>
             if let Some((host, shard)) = owner {
@@ -288,5 +288,5 @@ fn trouble(s: ViewContext<'_>) -> Html {
         Some(ConsoleError::NoSuchAddress) => t!(w, "console-no-address"),
         Some(ConsoleError::PortTaken) => t!(w, "console-port-taken"),
     };
-    html! { <p class="console-trouble" role="alert" data-testid="console-trouble">{ text }</p> }
+    html! { <p class="console-error" role="alert" data-testid="console-trouble">{ text }</p> }
 }

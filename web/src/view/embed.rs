@@ -13,8 +13,8 @@ pub(super) fn excerpt(s: ViewContext<'_>, canvas: &NodeRef) -> Html {
     html! {
         <>
             { stage::stage(s, canvas) }
-            <main class="words excerpt">
-                <div class="told" aria-live="polite">
+            <main class="text-column excerpt">
+                <div class="narration" aria-live="polite">
                     { for lead.map(|text| html! { <p class="aside">{ sentence(s, &text) }</p> }) }
                     <p class="say" data-testid="now">{ sentence(s, &headline) }</p>
                 </div>

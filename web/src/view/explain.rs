@@ -123,7 +123,7 @@ fn brought(s: ViewContext<'_>) -> Html {
         lines => t!(w, "explain-lines", n = lines),
     };
     html! {
-        <div class="brought">
+        <div class="chosen-files">
             <label>{ t!(w, "explain-choose") }<input class="unseen" type="file" multiple=true data-testid="log-choose" {onchange} /></label>
             { for pasted.files.iter().map(file) }
             <span role="status" data-testid="log-status">{ status }</span>

@@ -17,7 +17,7 @@ pub(super) fn files(s: ViewContext<'_>) -> Html {
     let (from, to) = s.page.drawn_span();
     let (from, to) = (seconds(from.as_millis()), seconds(to.as_millis()));
     let file = |id: &'static str, what: Export, name: String, about: String| {
-        html! { <button class="door" data-testid={id} onclick={s.on(Msg::FileWanted(what))}><b>{ name }</b>{ about }</button> }
+        html! { <button class="link-card" data-testid={id} onclick={s.on(Msg::FileWanted(what))}><b>{ name }</b>{ about }</button> }
     };
     html! {
         <div class="files">

@@ -24,10 +24,10 @@ pub(super) fn lab(s: ViewContext<'_>, canvas: &NodeRef, other: &NodeRef) -> Html
     }
     html! {
         <>
-            <main class="words bench">
+            <main class="text-column lab-column">
                 <h1 class="unseen">{ t!(s.words, "lab") }</h1>
                 { inspector::inspector(s) }
-                <div class="hand">
+                <div class="action-area">
                     { lab_actions::powers(s) }
                     if s.page.tab == Tab::Console || s.page.focus().is_none_or(|lab_task| lab_task.types) { { console::entry(s) } }
                 </div>

@@ -81,7 +81,7 @@ pub(super) fn powers(s: ViewContext<'_>) -> Html {
     let button = |action: LabAction| {
         html! {
             <button
-                class={classes!("power", action.breaks.then_some("breaks"))}
+                class={classes!("lab-action", action.breaks.then_some("breaks"))}
                 data-testid={action.id}
                 disabled={!action.on}
                 aria-keyshortcuts={(!action.key.is_empty()).then_some(action.key)}
@@ -90,7 +90,7 @@ pub(super) fn powers(s: ViewContext<'_>) -> Html {
         }
     };
     html! {
-        <section class="powers" aria-label={t!(s.words, "tools")}>
+        <section class="lab-actions" aria-label={t!(s.words, "tools")}>
             <div class="groups" role="tablist">{ for Group::ALL.into_iter().filter(|it| page.shows_group(*it)).map(group) }</div>
             <div class="tools">
                 { for list.into_iter().map(button) }

@@ -34,7 +34,7 @@ pub(super) fn sheet(s: ViewContext<'_>, canvas: &NodeRef) -> Html {
     let Some((player, stop)) = lesson.player.as_ref().zip(lesson.stop()) else {
         return html! {
             <>
-                <main class="words"><div class="told"><p class="aside">{ t!(s.words, "lesson-loading") }</p></div></main>
+                <main class="text-column"><div class="narration"><p class="aside">{ t!(s.words, "lesson-loading") }</p></div></main>
                 { stage::stage(s, canvas) }
             </>
         };
@@ -44,7 +44,7 @@ pub(super) fn sheet(s: ViewContext<'_>, canvas: &NodeRef) -> Html {
     html! {
         <>
             <main
-                class={classes!("words", moves.then_some("moving"), is_full(step, stop).then_some("full"))}
+                class={classes!("text-column", moves.then_some("moving"), is_full(step, stop).then_some("full"))}
                 lang={s.page.settings.lang.tag()}
                 data-testid="lesson"
                 data-lesson={player.lesson().id.clone()}
@@ -53,8 +53,8 @@ pub(super) fn sheet(s: ViewContext<'_>, canvas: &NodeRef) -> Html {
                 data-moving={(moves || lesson.working).to_string()}
                 data-ticks={player.ticks().len().to_string()}
             >
-                <div class="told" aria-live="polite">{ told(s, step, stop) }</div>
-                <div class={classes!("hand", has_many(step, stop).then_some("many"))}>
+                <div class="narration" aria-live="polite">{ told(s, step, stop) }</div>
+                <div class={classes!("action-area", has_many(step, stop).then_some("many"))}>
                     { hand(s, step, stop) }
                     if lesson.working { <p class="working">{ t!(s.words, "working") }</p> }
                 </div>
@@ -473,7 +473,7 @@ fn deed(
         (true, false) => "",
     };
     html! {
-        <div class="deed">
+        <div class="action-row">
             { for fields }
             // No tick after a failed check: it would reward the action that caused the failure.
             { main(s, classes!(class, (done && !state.has_missed()).then_some("did")), label, go) }
@@ -512,7 +512,7 @@ fn door(s: ViewContext<'_>, stop: &Stop, at: usize, link: &NextLink) -> Html {
     };
     html! {
         <button
-            class={classes!("door", (at == 0).then_some("first"))}
+            class={classes!("link-card", (at == 0).then_some("first"))}
             key={format!("door-{at}")}
             data-testid="lesson-door"
             data-to={to}

@@ -40,7 +40,7 @@ pub(super) fn map(s: ViewContext<'_>) -> Html {
             <div class="map-head"><h1 class="say">{ t!(w, "map-title") }</h1>{ for next }</div>
             { versions::mine(s) }
             <div class="parts">{ for parts }</div>
-            <a class="door" data-testid="map-drills" href="#/drills"><b>{ t!(w, "drills") }</b>{ t!(w, "map-drills") }</a>
+            <a class="link-card" data-testid="map-drills" href="#/drills"><b>{ t!(w, "drills") }</b>{ t!(w, "map-drills") }</a>
             <p class="left-out">{ t!(w, "map-more") }</p>
             { transfer(s) }
         </main>
@@ -53,7 +53,7 @@ fn transfer(s: ViewContext<'_>) -> Html {
         html! { <button data-testid={id} onclick={s.on(Msg::ProgressWanted(how))}>{ s.words.say(id, &[]) }</button> }
     };
     html! {
-        <section class="luggage">
+        <section class="progress-transfer">
             <p>{ t!(s.words, "luggage") }</p>
             { button("luggage-link", ProgressTransfer::Link) }
             { button("luggage-file", ProgressTransfer::File) }

@@ -47,7 +47,7 @@ pub(super) fn overlay(s: ViewContext<'_>) -> Html {
     };
     let world = s.run.sim.world();
     html! {
-        <div class="veil" onclick={s.on(Msg::Overlaid(None))}>
+        <div class="modal-backdrop" onclick={s.on(Msg::Overlaid(None))}>
             <section
                 class="card"
                 role="dialog"
@@ -108,7 +108,7 @@ fn hands(s: ViewContext<'_>) -> Html {
         });
         html! { <li><p>{ step.words.clone() }</p><pre class="command">{ for typed }</pre></li> }
     });
-    html! { <><p>{ t!(s.words, "by-hand-about") }</p><ol class="hands">{ for steps }</ol></> }
+    html! { <><p>{ t!(s.words, "by-hand-about") }</p><ol class="manual-steps">{ for steps }</ol></> }
 }
 
 /// Renders a button that opens a `.slotscope` file. `id` is both its test ID and its message ID.

@@ -16,12 +16,12 @@ pub(super) fn wall(s: ViewContext<'_>, canvas: &NodeRef) -> Html {
     let (lead, headline) = says(s);
     html! {
         <>
-            <main class="words wall">
-                <div class="told" aria-live="polite">
+            <main class="text-column wall">
+                <div class="narration" aria-live="polite">
                     <h1 class="say" data-testid="now">{ sentence(s, &headline) }</h1>
                     { for lead.map(|text| html! { <p class="aside">{ sentence(s, &text) }</p> }) }
                 </div>
-                <div class="hand">{ press(s) }</div>
+                <div class="action-area">{ press(s) }</div>
             </main>
             { stage::stage(s, canvas) }
             { timeline::timeline(s) }

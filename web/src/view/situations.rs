@@ -54,17 +54,17 @@ pub(super) fn situations(s: ViewContext<'_>) -> Html {
     html! {
         <main class="map" data-testid="situations">
             <div class="map-head"><h1 class="say">{ t!(s.words, "situations-title") }</h1></div>
-            <div class="shelf">{ for others.into_iter().map(card) }</div>
+            <div class="situation-grid">{ for others.into_iter().map(card) }</div>
             if pairs().next().is_some() {
                 <h2 class="say">{ t!(s.words, "situations-versions") }</h2>
                 { versions::mine(s) }
-                <div class="shelf" data-testid="situations-versions">{ for pairs().map(card) }</div>
+                <div class="situation-grid" data-testid="situations-versions">{ for pairs().map(card) }</div>
             }
             if !refusals.is_empty() {
                 <h2 class="say">{ t!(s.words, "situations-no") }</h2>
-                <div class="shelf">{ for refusals.into_iter().map(card) }</div>
+                <div class="situation-grid">{ for refusals.into_iter().map(card) }</div>
                 <h2 class="say">{ t!(s.words, "situations-rules") }</h2>
-                <div class="shelf rules">{ for all().filter_map(rule) }</div>
+                <div class="situation-grid rules">{ for all().filter_map(rule) }</div>
             }
         </main>
     }

@@ -62,7 +62,7 @@ fn situation(s: ViewContext<'_>, situation: &Situation) -> Html {
     let shows_story = opens(s) || situation.watch.is_empty();
     html! {
         <>
-            { for back(s).map(|link| html! { <p class="way-back">{ link }</p> }) }
+            { for back(s).map(|link| html! { <p class="back-link">{ link }</p> }) }
             if shows_story { <p class="aside" data-testid="story">{ situation.story.clone() }</p> }
             if !situation.watch.is_empty() {
                 <p class="aside" data-testid="watch"><b>{ t!(s.words, "watch-for") }</b>{ situation.watch.clone() }</p>
@@ -99,10 +99,10 @@ pub(super) fn lab_task(s: ViewContext<'_>) -> Option<Html> {
     let lab_task = s.run.lab_task.as_ref()?;
     let (link, stop) = (lesson.screen()?.doors.get(lab_task.door)?, lesson.stop()?);
     Some(html! {
-        <p class="ask errand" data-testid="errand" data-done={lab_task.is_done.to_string()}>
+        <p class="ask lab-task" data-testid="errand" data-done={lab_task.is_done.to_string()}>
             if lab_task.is_done { { "✓ " }{ prose::spans(s, stop, &link.learned) } }
             else { { prose::spans(s, stop, &link.label) } }
-            <span class="ways">
+            <span class="task-links">
                 { for back(s) }
                 if s.page.focus().is_some() {
                     <button class="link" data-testid="all-tools" onclick={s.on(Msg::AllToolsWanted)}>{ t!(s.words, "all-tools") }</button>

@@ -164,7 +164,7 @@ pub(super) fn futures(s: ViewContext<'_>) -> Html {
     });
     let other = all.iter().rev().find(|(origin, _)| origin.id != here).map(|(origin, _)| origin.id);
     html! {
-        <div class="futures" role="group" aria-label={t!(s.words, "futures")}>
+        <div class="branch-list" role="group" aria-label={t!(s.words, "futures")}>
             { for chips }
             if there.is_none() {
                 <button class="quiet" data-testid="compare" onclick={s.on(Msg::Compared(other))}>{ t!(s.words, "compare") }</button>
@@ -371,7 +371,7 @@ fn forecast(
     let top = odds.iter().map(|one| format!("L{} {}", place(one.at), 16 - 16 * one.bad / one.of));
     let path = format!("M{} 16{}V16z", place(first.at), top.collect::<String>());
     let until = last.at.as_millis().to_string();
-    html! { <path class={classes!("doom", class)} d={path} data-testid="doomed" data-until-ms={until} /> }
+    html! { <path class={classes!("risk-curve", class)} d={path} data-testid="doomed" data-until-ms={until} /> }
 }
 
 /// Draws a tick for each client write. Failed writes get longer ticks.

@@ -24,7 +24,7 @@ pub(super) fn twins(s: ViewContext<'_>, twin: &Run, canvas: &NodeRef, other: &No
         <>
             <main class="twins" data-testid="twins">
                 <h1 class="unseen">{ t!(s.words, "lab") }</h1>
-                <div class="twins-told">
+                <div class="twins-intro">
                     if let Some(one) = story {
                         <p data-testid="story">{ &one.story }</p>
                         <p data-testid="watch"><b>{ t!(s.words, "watch-for") }</b>{ &one.watch }</p>
@@ -45,7 +45,7 @@ pub(super) fn twins(s: ViewContext<'_>, twin: &Run, canvas: &NodeRef, other: &No
                     { side(s, open, story, canvas, ("like", VersionMsg::Like)) }
                     { side(ViewContext { run: twin, ..s }, open, story, other, ("like-beside", VersionMsg::Beside)) }
                 </div>
-                <div class="hand">
+                <div class="action-area">
                     { lab_actions::powers(s) }
                     { console::entry(s) }
                     <button class="link" data-testid="compare-end" onclick={s.on(Msg::Compared(None))}>{ t!(s.words, "compare-end") }</button>
@@ -96,7 +96,7 @@ fn side(
                 if like == Version::Slotscope { <b>{ versions::name(s, like) }</b> }
                 if is_mine { <span class="yours"><b>{ t!(s.words, "your-servers") }</b></span> }
             </div>
-            <p class="said-of">{ status::of_cluster(s) }<br />{ compare::counts(s, &s.run.judge(&[])) }</p>
+            <p class="side-status">{ status::of_cluster(s) }<br />{ compare::counts(s, &s.run.judge(&[])) }</p>
             if matches!(open, Tab::Node | Tab::Console) { { stage::stage(s, canvas) } }
             <div class={classes!("side-reading", tab_name(open))} tabindex="0">{ panel }</div>
         </section>

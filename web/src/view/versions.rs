@@ -82,7 +82,7 @@ fn lines(s: ViewContext<'_>, fact: &LocalizedFact, only_mine: bool) -> Html {
         Some(_) if only_mine => None,
         _ => Some(html! { <span class="on" data-testid="fact-line">{ line }</span> }),
     };
-    html! { <span class="told-fact" data-fact={fact.id.clone()}>{ for fact.lines.iter().filter_map(line) }</span> }
+    html! { <span class="version-fact" data-fact={fact.id.clone()}>{ for fact.lines.iter().filter_map(line) }</span> }
 }
 
 /// Renders a fact for the user's version, highlighted.
@@ -111,9 +111,9 @@ pub(super) fn block(s: ViewContext<'_>, facts: &[&LocalizedFact]) -> Html {
 pub(super) fn note(s: ViewContext<'_>, definition: Option<&str>, facts: &[&LocalizedFact]) -> Html {
     html! {
         <span class="word-note">
-            { for definition.map(|text| html! { <span class="told-fact">{ text }</span> }) }
+            { for definition.map(|text| html! { <span class="version-fact">{ text }</span> }) }
             { for facts.iter().map(|fact| lines(s, fact, false)) }
-            <span class="told-fact" data-testid="plays-like">{ t!(s.words, "plays-like", rules = behaves(s)) }</span>
+            <span class="version-fact" data-testid="plays-like">{ t!(s.words, "plays-like", rules = behaves(s)) }</span>
             { mine(s) }
         </span>
     }

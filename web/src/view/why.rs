@@ -33,7 +33,7 @@ pub(super) fn why(s: ViewContext<'_>) -> Html {
     html! {
         <>
             if let Some(one) = story {
-                { for status::back(s).map(|link| html! { <p class="way-back">{ link }</p> }) }
+                { for status::back(s).map(|link| html! { <p class="back-link">{ link }</p> }) }
                 <p class="aside" data-testid="watch">{ one.story.clone() }</p>
                 <p class="ask">{ one.question.clone() }</p>
             }

@@ -17,7 +17,7 @@ pub(super) fn list(list: &DrillList, messages: Messages) -> Html {
     html! {
         <>
             { for list.error.as_ref().map(error_notice) }
-            <div class="shelf-head">
+            <div class="drill-list-head">
                 { heading(&messages.say("page-shelf"), None) }
                 <p class="aside">{ messages.say("page-shelf-how") }</p>
                 if let Some(run) = &list.unfinished {
@@ -26,16 +26,16 @@ pub(super) fn list(list: &DrillList, messages: Messages) -> Html {
                     </a>
                 }
             </div>
-            <div class="doors">
+            <div class="link-cards">
                 if let Some(drill) = &list.monthly {
-                    <a class="door" data-testid="drill-month" href={drill.fragment.clone()}>
+                    <a class="link-card" data-testid="drill-month" href={drill.fragment.clone()}>
                         <b>{ messages.with("page-month", &[("month", &drill.month)]) }</b>
                         { prose(&labelled(&drill.from, &drill.alert, messages)) }
                         <br />
                         { messages.say("page-month-same") }
                     </a>
                 }
-                <a class="door" data-testid="drill-own" href={format!("#/drills/{PASTED_OUTAGE_ID}")}>
+                <a class="link-card" data-testid="drill-own" href={format!("#/drills/{PASTED_OUTAGE_ID}")}>
                     <b>{ messages.say("page-own") }</b>
                     { messages.say("page-own-short") }
                 </a>
