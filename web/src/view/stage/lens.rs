@@ -1,4 +1,4 @@
-//! One slot, enlarged below its place on the ruler: its keys, each level with the server that has it.
+//! Draws one slot enlarged below the slot ruler, with each key next to the node that stores it.
 
 use slotscope_core::sim::HostIdx;
 use yew::prelude::*;
@@ -9,22 +9,22 @@ use crate::{
     t,
 };
 
-/// The measures of the enlarged slot.
+/// Dimensions of the enlarged slot.
 struct Size {
-    /// Its width.
+    /// Total width.
     wide: f64,
-    /// Height of a key in it.
+    /// Height of one key.
     key: f64,
-    /// How far it reaches above and below its servers.
+    /// How far the box extends above and below its nodes.
     over: f64,
-    /// Room at the left and right of a key.
+    /// Horizontal padding around a key.
     side: f64,
 }
 
 const DESK: Size = Size { wide: 180.0, key: 40.0, over: 80.0, side: 16.0 };
 const PHONE: Size = Size { wide: 92.0, key: 20.0, over: 46.0, side: 6.0 };
 
-/// The slot with its keys.
+/// Draws the enlarged slot and its keys.
 pub(super) fn lens(s: ViewContext<'_>, slot: u16) -> Html {
     let scene = &s.run.scene;
     let (ruler_x, y, width, height) = scene.frame.ruler;
@@ -41,7 +41,7 @@ pub(super) fn lens(s: ViewContext<'_>, slot: u16) -> Html {
         if nodes.len() > 1 { f64::midpoint(at(s, nodes[0]).1, at(s, nodes[1]).1) } else { bottom };
     let parts = nodes.iter().enumerate().map(|(n, node)| {
         let (from, to) = if n == 0 { (top, middle) } else { (middle, bottom) };
-        // A key that is being handed over exists on both sides for a moment: it is drawn where it was.
+        // A migrating key briefly exists on both nodes. Draw it at the source.
         let before = holders.iter().take_while(|host| **host != node.host);
         let before: Vec<&String> = before.flat_map(|host| keys_on(s, *host)).collect();
         let is_copy = moves::hides(s, node.host, slot);
@@ -54,9 +54,9 @@ pub(super) fn lens(s: ViewContext<'_>, slot: u16) -> Html {
             all.push(key);
         }
     }
-    // Copies have not moved.
-    let taker = nodes.last().filter(|last| !moves::hides(s, last.host, slot));
-    let (all, over) = (all.len(), taker.map_or(0, |last| keys_on(s, last.host).len()));
+    // Keys that an atomic migration has only copied do not count as moved.
+    let target = nodes.last().filter(|last| !moves::hides(s, last.host, slot));
+    let (all, moved) = (all.len(), target.map_or(0, |last| keys_on(s, last.host).len()));
     html! {
         <g class="lens" data-testid="lens" data-slot={slot.to_string()}>
             <path class="needle" d={format!("M{point:.1} {}V{y}M{point:.1} {}V{under}", y - 8.0, y + height)} />
@@ -64,16 +64,16 @@ pub(super) fn lens(s: ViewContext<'_>, slot: u16) -> Html {
             <text class="code" x={(x + size.wide / 2.0 + 22.0).to_string()} y={(under + 40.0).to_string()}>{ t!(s.words, "slot", n = slot.to_string()) }</text>
             { for parts }
             <rect class="lens-edge" x={x.to_string()} y={top.to_string()} width={size.wide.to_string()} height={(bottom - top).to_string()} />
-            if nodes.len() > 1 && over > 0 && over < all && !narrow {
+            if nodes.len() > 1 && moved > 0 && moved < all && !narrow {
                 <path class="arrow" d={format!("M{} {}v26", x + 58.0, middle - 18.0)} />
                 <path class="head" transform={format!("translate({} {}) rotate(90)", x + 58.0, middle + 20.0)} d="M0 0L-14-7V7Z" />
-                <text class="number" x={(x + 80.0).to_string()} y={(middle + 7.0).to_string()}>{ t!(s.words, "n-of", n = over, of = all) }</text>
+                <text class="number" x={(x + 80.0).to_string()} y={(middle + 7.0).to_string()}>{ t!(s.words, "n-of", n = moved, of = all) }</text>
             }
         </g>
     }
 }
 
-/// The owner, and who hands over or takes over.
+/// Returns the slot's owner, followed by any other node that is migrating or importing it.
 fn holders(s: ViewContext<'_>, slot: u16) -> Vec<HostIdx> {
     let picture = &s.run.picture;
     let owner = s.run.scene.ruler.iter().find(|piece| (piece.from..=piece.to).contains(&slot));
@@ -104,7 +104,7 @@ fn part(
     let (node_x, node_y) = at(s, node);
     let step = size.key * 1.3;
     let count = f64::from(u32::try_from(keys.len()).unwrap_or(0));
-    // Half of the keys above the level of the server, half below.
+    // Center the keys vertically on the node.
     let first = (node_y - count * step / 2.0 + 6.0)
         .max(from + 10.0)
         .min((to - count * step - 4.0).max(from + 6.0));
@@ -112,7 +112,7 @@ fn part(
     let keys = (0_u32..).zip(keys).map(|(at, key)| {
         let y = first + f64::from(at) * step;
         html! {
-            // The same key is the same square wherever it goes.
+            // Keyed by name, so that the element is reused when its position changes.
             <g key={(*key).clone()} class="key" style={format!("transform:translate({}px,{y:.1}px)", x + size.side)}>
                 <rect width={(size.wide - 2.0 * size.side).to_string()} height={(step * 0.85).min(size.key).to_string()} rx="8" />
                 <text class="code" x={(size.wide / 2.0 - size.side).to_string()} y={((step * 0.85).min(size.key) / 2.0 + 5.0).to_string()} text-anchor="middle">{ *key }</text>

@@ -1,5 +1,4 @@
-//! What hangs on a server: the ring of what the words speak of, suspicions, the clock of a wait,
-//! votes, numbers and small texts below it.
+//! Draws node decorations: highlight and failure rings, the election timer, votes and labels.
 
 use std::f64::consts::TAU;
 
@@ -16,30 +15,30 @@ use crate::{
     t,
 };
 
-/// One turn of the clock of a wait.
+/// The delay that a full circle of the election timer represents.
 const TURN_MS: f64 = 2000.0;
 
-/// Who was told to ask at once does not wait.
+/// Shorter election delays get no label: the replica was told to start at once.
 const WAIT_MIN_MS: u64 = 50;
 
-/// All marks of a server.
+/// Draws all decorations of a node.
 pub(super) fn marks(s: ViewContext<'_>, n: &NodeGlyph, selected: bool) -> Html {
     let staging = &s.page.staging;
-    // Only masters are counted out by masters; in a lesson the rings of replicas would mislead.
-    let counts = staging.layers.is_none() || n.role != Role::Replica;
-    let halo = n.halo.as_ref().filter(|_| counts && staging.shows(&Layer::Halo));
+    // Lessons are about masters failing masters, so a failure ring on a replica would mislead.
+    let shows_failure_ring = staging.layers.is_none() || n.role != Role::Replica;
+    let halo = n.halo.as_ref().filter(|_| shows_failure_ring && staging.shows(&Layer::Halo));
     let wait = n.wait.as_ref().filter(|_| staging.shows(&Layer::Wait));
-    // Where clocks stand round the servers, a ring would be one more.
-    let rings = staging.ringed && staging.clocks_of().is_none();
-    let meant = rings && staging.points.contains(&Highlight::Node(n.port));
+    // A highlight ring would look like one more pong-age dial.
+    let shows_rings = staging.ringed && staging.clocks_of().is_none();
+    let highlighted = shows_rings && staging.points.contains(&Highlight::Node(n.port));
     let ring = if n.role == Role::Replica { n.place.r * 1.53 } else { n.place.r * 1.2 };
-    // The ring becomes the clock when time begins to count.
+    // Leave room for the failure ring.
     let ring = if halo.is_some() { ring + 10.0 } else { ring };
     html! {
         <>
             if n.role == Role::Watcher {
-                if meant || selected { { sentinels::ring(n) } }
-            } else if (meant || selected) && wait.is_none() { <circle class="ring" r={ring.to_string()} /> }
+                if highlighted || selected { { sentinels::ring(n) } }
+            } else if (highlighted || selected) && wait.is_none() { <circle class="ring" r={ring.to_string()} /> }
             if let Some(halo) = halo { { halo_ring(n, halo) } }
             if let Some(wait) = wait { { clock(n, wait, &s.run.scene.frame) } }
             { for beliefs::age(s, n) }
@@ -48,7 +47,7 @@ pub(super) fn marks(s: ViewContext<'_>, n: &NodeGlyph, selected: bool) -> Html {
     }
 }
 
-/// Where a server ends, with the ring or the clock round it.
+/// Returns a node's radius, including any highlight ring or dial.
 pub(super) fn rim(s: ViewContext<'_>, n: &NodeGlyph) -> f64 {
     let staging = &s.page.staging;
     let clocked = n.wait.is_some() && staging.shows(&Layer::Wait);
@@ -60,7 +59,8 @@ pub(super) fn rim(s: ViewContext<'_>, n: &NodeGlyph) -> f64 {
     }
 }
 
-/// A piece of a ring, clockwise from `from` to `to` (parts of a turn, from twelve o'clock).
+/// Returns the SVG path of a clockwise arc. `from` and `to` are fractions of a turn from twelve
+/// o'clock.
 pub(super) fn arc(r: f64, from: f64, to: f64) -> String {
     let point = |part: f64| {
         let angle = (part - 0.25) * TAU;
@@ -71,7 +71,8 @@ pub(super) fn arc(r: f64, from: f64, to: f64) -> String {
     format!("M{x1:.2} {y1:.2}A{r:.2} {r:.2} 0 {large} 1 {x2:.2} {y2:.2}")
 }
 
-/// One part for each voter; it fills when that voter suspects the server. Closed: they agree.
+/// Draws the failure ring: one segment per voter, filled if that voter suspects the node. The ring
+/// closes on FAIL.
 fn halo_ring(n: &NodeGlyph, halo: &Halo) -> Html {
     let r = n.place.r * 1.18;
     let of = f64::from(u32::try_from(halo.segments.len().max(1)).unwrap_or(1));
@@ -80,7 +81,8 @@ fn halo_ring(n: &NodeGlyph, halo: &Halo) -> Html {
         html! { <path class={if *filled { "halo" } else { "halo open" }} d={arc(r, from, to)} /> }
     });
     let badge = n.place.r * 0.85;
-    // A replaced master at the left has its successor, and what it answered, at its upper right.
+    // A replaced master on the left has its successor and that node's reply at its upper right, so
+    // mirror the badge.
     let is_left = n.place.circle == Circle::Outer && n.place.angle.cos() < -0.3;
     let badge_x = if is_left { -badge } else { badge };
     html! {
@@ -104,23 +106,24 @@ fn halo_ring(n: &NodeGlyph, halo: &Halo) -> Html {
     }
 }
 
-/// How long a replica waits before it asks: one turn is two seconds. At the end it asks.
+/// Draws a replica's election delay as a dial, with a vote request icon at the end.
 fn clock(n: &NodeGlyph, wait: &Wait, frame: &Frame) -> Html {
     let r = n.place.r * 1.53;
     let ms = |ms: u64| f64::from(u32::try_from(ms).unwrap_or(u32::MAX));
     let total = (ms(wait.total_ms) / TURN_MS).min(0.98);
-    let gone = (ms(wait.total_ms - wait.left_ms.min(wait.total_ms)) / TURN_MS).min(total);
-    // Who asks at once has its sign at twelve o'clock, unless the slots are there.
+    let elapsed = (ms(wait.total_ms - wait.left_ms.min(wait.total_ms)) / TURN_MS).min(total);
+    // With no delay the icon is at twelve o'clock. Move it aside if it would overlap the slot
+    // ruler.
     let (_, top, _, high) = frame.ruler;
-    let is_high = n.place.y - r - 22.0 < top + high;
-    let angle = (if is_high { total.max(0.17) } else { total } - 0.25) * TAU;
+    let overlaps_ruler = n.place.y - r - 22.0 < top + high;
+    let angle = (if overlaps_ruler { total.max(0.17) } else { total } - 0.25) * TAU;
     let (x, y) = (r * angle.cos(), r * angle.sin());
-    // As large as the writing, or on a phone it covers what stands below the next replica.
+    // Scale with the font, or on a phone the icon covers the next replica's labels.
     let size = (frame.text / DESK.text).min(1.0);
     html! {
         <g data-testid="wait" data-node={n.port.to_string()} data-total-ms={wait.total_ms.to_string()}>
             <path class="clock" d={arc(r, 0.0, total)} />
-            if gone > 0.001 { <path class="clock gone" d={arc(r, 0.0, gone)} /> }
+            if elapsed > 0.001 { <path class="clock gone" d={arc(r, 0.0, elapsed)} /> }
             <g
                 class={if wait.asked { "letter-box" } else { "letter-box later" }}
                 transform={format!("translate({x:.1} {y:.1}) scale({size:.2})")}
@@ -129,50 +132,52 @@ fn clock(n: &NodeGlyph, wait: &Wait, frame: &Frame) -> Html {
     }
 }
 
-/// How much of the data a replica has, compared with whoever of its shard has, or had, most.
+/// Returns a replica's offset as a fraction of the highest offset in its shard, including stopped
+/// nodes.
 pub(super) fn share(s: ViewContext<'_>, n: &NodeGlyph) -> f64 {
-    let reached = |n: &NodeGlyph| s.run.picture.hosts.get(usize::from(n.host.0)).map(|h| h.offset);
-    let shard = s.run.scene.nodes.iter().filter(|mate| mate.shard == n.shard);
-    // Where nobody has written, heartbeats alone are copied: whoever lacks some lacks no data.
+    let offset_of =
+        |n: &NodeGlyph| s.run.picture.hosts.get(usize::from(n.host.0)).map(|h| h.offset);
+    let shard = s.run.scene.nodes.iter().filter(|peer| peer.shard == n.shard);
+    // Without writes, only heartbeats are replicated, so a lagging replica lacks no data.
     let has_keys =
-        |mate: &NodeGlyph| s.run.picture.view(mate.host).is_some_and(|view| view.keys > 0);
+        |peer: &NodeGlyph| s.run.picture.view(peer.host).is_some_and(|view| view.keys > 0);
     if !shard.clone().any(has_keys) {
         return 1.0;
     }
-    // A master that started again counts from the beginning: what its replica lacks, nobody can say.
+    // A restarted master resets its offset, so the replica's lag is unknown.
     if n.repl.is_some_and(|repl| !repl.comparable) {
         let is_empty =
             n.master.and_then(|host| s.run.picture.view(host)).is_some_and(|view| view.keys == 0);
         return if is_empty { 1.0 } else { 0.5 };
     }
-    let most = shard.filter_map(reached).max().filter(|most| *most > 0);
-    let Some((have, most)) = reached(n).zip(most) else { return 1.0 };
+    let max_offset = shard.filter_map(offset_of).max().filter(|max_offset| *max_offset > 0);
+    let Some((have, max_offset)) = offset_of(n).zip(max_offset) else { return 1.0 };
     let ratio = |n: u64| f64::from(u32::try_from(n).unwrap_or(u32::MAX));
-    ratio(have) / ratio(most)
+    ratio(have) / ratio(max_offset)
 }
 
-/// How much a replica has received, where the words speak of it and one of its shard lacks some.
+/// Returns a replica's offset if the replica is highlighted and some replica in its shard lags.
 fn received(s: ViewContext<'_>, n: &NodeGlyph) -> Option<u64> {
     let (scene, staging) = (&s.run.scene, &s.page.staging);
     let lags =
-        |mate: &NodeGlyph| mate.shard == n.shard && mate.repl.is_some() && share(s, mate) < 0.98;
-    // One number alone says nothing: is that what it has, or what it lacks?
-    let is_compared = |mate: &NodeGlyph| {
-        let is_meant = staging.points.contains(&Highlight::Node(mate.port));
-        mate.host != n.host && mate.shard == n.shard && mate.repl.is_some() && is_meant
+        |peer: &NodeGlyph| peer.shard == n.shard && peer.repl.is_some() && share(s, peer) < 0.98;
+    // An offset is only meaningful next to another one.
+    let is_compared = |peer: &NodeGlyph| {
+        let is_highlighted = staging.points.contains(&Highlight::Node(peer.port));
+        peer.host != n.host && peer.shard == n.shard && peer.repl.is_some() && is_highlighted
     };
-    let tells = staging.points.contains(&Highlight::Node(n.port))
+    let is_shown = staging.points.contains(&Highlight::Node(n.port))
         && scene.nodes.iter().any(is_compared)
         && staging.key().is_none()
         && staging.shows(&Layer::App)
         && !staging.shows(&Layer::Lost)
         && !beliefs::is_deaf(s, n.host)
-        // Beside another system only a large stage has room for it.
+        // In the Sentinel comparison, only a large stage has room for the label.
         && !(staging.sparse && scene.watched.is_some());
-    n.repl.filter(|_| tells && scene.nodes.iter().any(lags)).map(|repl| repl.offset)
+    n.repl.filter(|_| is_shown && scene.nodes.iter().any(lags)).map(|repl| repl.offset)
 }
 
-/// Small texts under a server, one below the other.
+/// Draws a node's labels, stacked below or beside it.
 fn below(s: ViewContext<'_>, n: &NodeGlyph, wait: Option<&Wait>) -> Html {
     let (page, staging, w) = (s.page, &s.page.staging, s.words);
     let mut lines: Vec<Html> = Vec::new();
@@ -220,7 +225,7 @@ fn below(s: ViewContext<'_>, n: &NodeGlyph, wait: Option<&Wait>) -> Html {
         lines.push(html! { <tspan class="unit">{ t!(w, "leader") }</tspan> });
     }
     let beliefs = beliefs::lines(s, n);
-    let believes = !beliefs.is_empty();
+    let has_view_labels = !beliefs.is_empty();
     let names = own_name(s, n);
     lines.extend(beliefs);
     if let Some(seen) = beliefs::seen(s, n) {
@@ -229,51 +234,55 @@ fn below(s: ViewContext<'_>, n: &NodeGlyph, wait: Option<&Wait>) -> Html {
         let texts = names.iter().cloned().chain(caption(s, n));
         lines.extend(texts.map(|text| html! { <tspan class="unit">{ text }</tspan> }));
     } else if !n.up && has_room_below(s, n) {
-        // Else it looks like a server that the words are not about.
+        // Without this label, a stopped node looks like a dimmed one.
         lines.push(html! { <tspan class="unit">{ down(s) }</tspan> });
     }
     let size = s.run.scene.frame.text;
-    // A halo, or the ring of the chosen one, takes room of its own.
+    // Leave room for a failure ring, selection ring or dial.
     let is_ringed = (n.halo.is_some() && staging.shows(&Layer::Halo))
         || s.run.selected == Some(n.host)
         || staging.clocks_of().is_some();
     let from = rim(s, n) + size * if is_ringed && wait.is_none() { 1.9 } else { 1.25 };
-    // Above a master there is no room below: the words stand beside.
+    // A node above a master has no room below, so its labels go to the side.
     let is_above = n.place.circle == Circle::Outer && n.place.angle.sin() < -0.5;
     let in_lab = page.route.shows_all();
-    // Above the programs there is none either.
-    let sinks = n.place.y + from > s.run.scene.frame.foot.0 - programs::HALF;
-    // On a wall, what the uppermost master believes would lie on a line that is cut, and close to another one.
-    let is_top = believes && page.settings.on_wall() && n.place.angle.sin() < -0.9;
-    if sinks || is_top || (is_above && (in_lab || n.master.is_some())) {
-        let air = if wait.is_some() || is_ringed { 1.2 } else { 0.5 };
-        let (x, y) = (rim(s, n) + size * air, size * 0.3);
-        // Towards the middle, where the window does not end.
-        let (x, lean) =
-            if sinks && n.place.angle.cos() > 0.0 { (-x, "left") } else { (x, "beside") };
+    // The same goes for a node just above the clients.
+    let overlaps_clients = n.place.y + from > s.run.scene.frame.foot.0 - programs::HALF;
+    // On a projector, the top master's labels would overlap a cut link and crowd another master.
+    let is_top = has_view_labels && page.settings.on_wall() && n.place.angle.sin() < -0.9;
+    if overlaps_clients || is_top || (is_above && (in_lab || n.master.is_some())) {
+        let margin = if wait.is_some() || is_ringed { 1.2 } else { 0.5 };
+        let (x, y) = (rim(s, n) + size * margin, size * 0.3);
+        // Place the labels toward the center, so that the window does not clip them.
+        let (x, align) = if overlaps_clients && n.place.angle.cos() > 0.0 {
+            (-x, "left")
+        } else {
+            (x, "beside")
+        };
         let lines = (0_u32..).zip(lines).map(|(at, line)| {
-            html! { <text class={classes!("below", lean)} x={x.to_string()} y={(y + f64::from(at) * size * 1.15).to_string()}>{ line }</text> }
+            html! { <text class={classes!("below", align)} x={x.to_string()} y={(y + f64::from(at) * size * 1.15).to_string()}>{ line }</text> }
         });
         return html! { <>{ for lines }</> };
     }
-    // Below a voter at the side there is its replica: the words lean towards the middle.
+    // A master at the side has its replica below it, so shift its labels toward the center.
     let (side, low) = (n.place.angle.cos(), n.place.angle.sin());
-    let is_long = believes || !names.is_empty();
-    let hides = caption(s, n).is_some_and(|text| is_covered(s, n, from, &text));
-    let leans =
-        n.place.circle == Circle::Inner && low > 0.3 && (hides || (side.abs() > 0.3 && is_long));
-    let (x, lean) = match (leans, side < 0.0) {
+    let is_long = has_view_labels || !names.is_empty();
+    let is_obscured = caption(s, n).is_some_and(|text| is_covered(s, n, from, &text));
+    let is_shifted = n.place.circle == Circle::Inner
+        && low > 0.3
+        && (is_obscured || (side.abs() > 0.3 && is_long));
+    let (x, align) = match (is_shifted, side < 0.0) {
         (false, _) => (0.0, ""),
         (true, true) => (-n.place.r * 0.4, "right"),
         (true, false) => (n.place.r * 0.4, "left"),
     };
     let lines = (0_u32..).zip(lines).map(|(at, line)| {
-        html! { <text class={classes!("below", lean)} x={x.to_string()} y={(from + f64::from(at) * size * 1.15).to_string()}>{ line }</text> }
+        html! { <text class={classes!("below", align)} x={x.to_string()} y={(from + f64::from(at) * size * 1.15).to_string()}>{ line }</text> }
     });
     html! { <>{ for lines }</> }
 }
 
-/// Whether a lesson has room for one more word below a server: scissors may lie there.
+/// Whether a lesson has room for another label below a node. A cut marker may be in the way.
 fn has_room_below(s: ViewContext<'_>, n: &NodeGlyph) -> bool {
     let (scene, staging) = (&s.run.scene, &s.page.staging);
     (!staging.sparse || staging.shows(&Layer::Names))
@@ -282,7 +291,7 @@ fn has_room_below(s: ViewContext<'_>, n: &NodeGlyph) -> bool {
         && scene.cuts.iter().all(|(from, to)| ![*from, *to].contains(&n.host))
 }
 
-/// Whether a word in the middle below a server would lie under another one.
+/// Whether another node would cover `text` centered below `n`.
 fn is_covered(s: ViewContext<'_>, n: &NodeGlyph, below: f64, text: &str) -> bool {
     let letters = text.chars().map(|letter| if letter.is_ascii() { 0.21 } else { 0.38 });
     let half = letters.sum::<f64>() * s.run.scene.frame.text;
@@ -294,7 +303,7 @@ fn is_covered(s: ViewContext<'_>, n: &NodeGlyph, below: f64, text: &str) -> bool
     })
 }
 
-/// The version of its program: one more after each restart.
+/// Returns the software version label, which goes up by one with each restart.
 fn version(s: ViewContext<'_>, n: &NodeGlyph) -> Option<Html> {
     let (_, restarts) = s.run.details.restarts.iter().find(|(host, _)| *host == n.host)?;
     let class = if *restarts > 0 { "number new" } else { "number" };
@@ -306,22 +315,23 @@ fn version(s: ViewContext<'_>, n: &NodeGlyph) -> Option<Html> {
     })
 }
 
-/// How many keys it has, with their unit.
+/// Returns a node's key count and the localized unit.
 fn keys(s: ViewContext<'_>, n: &NodeGlyph) -> Option<(String, String)> {
     let view = s.run.picture.view(n.host).filter(|_| n.up && s.page.staging.shows(&Layer::Keys))?;
     Some((view.keys.to_string(), t!(s.words, "keys-unit", n = view.keys)))
 }
 
-/// How its owner calls a server, if not by its port: a host, and its port on a line of its own.
+/// Returns the user's own address for a node, if any, as separate host and port lines.
 fn own_name(s: ViewContext<'_>, n: &NodeGlyph) -> Vec<String> {
-    // Among many there is no room; the card of a server has it.
+    // A crowded stage has no room. The node's card still shows the address.
     let host = s.run.picture.hosts.get(usize::from(n.host.0));
     let host = host.filter(|_| !is_crowd(s.run.scene.nodes.len()));
     let name = host.and_then(|host| host.runs.own_name());
     name.map(|name| name.splitn(2, ':').map(Into::into).collect()).unwrap_or_default()
 }
 
-/// A process that is down. From outside of a living cluster nobody can tell that from other silence.
+/// Returns the label for a node that is down. In an attached cluster, a stopped node cannot be
+/// distinguished from an unreachable one.
 pub(super) fn down(s: ViewContext<'_>) -> String {
     match s.page.route {
         Route::Attach => t!(s.words, "caption-silent"),
@@ -329,7 +339,7 @@ pub(super) fn down(s: ViewContext<'_>) -> String {
     }
 }
 
-/// In the lab: what is the matter with a server, in a word.
+/// Returns a short status label for a node in the lab, unless the node is working normally.
 fn caption(s: ViewContext<'_>, n: &NodeGlyph) -> Option<String> {
     let (page, w) = (s.page, s.words);
     if !n.up {
@@ -339,7 +349,7 @@ fn caption(s: ViewContext<'_>, n: &NodeGlyph) -> Option<String> {
     } else if n.lid
         && n.role == Role::Voter
         && !page.settings.on_wall()
-        // On a phone the sentence says it once for all of them.
+        // On a phone, the status line reports this once for all nodes.
         && !(page.settings.narrow && s.run.scene.is_closed())
     {
         Some(t!(w, "caption-lid"))
@@ -351,7 +361,7 @@ fn caption(s: ViewContext<'_>, n: &NodeGlyph) -> Option<String> {
     }
 }
 
-/// Whether a server stands in the middle between two places.
+/// Whether a node covers the midpoint of two points.
 fn is_between(s: ViewContext<'_>, from: (f64, f64), to: (f64, f64)) -> bool {
     let middle = (f64::midpoint(from.0, to.0), f64::midpoint(from.1, to.1));
     s.run.scene.nodes.iter().any(|n| {
@@ -360,41 +370,43 @@ fn is_between(s: ViewContext<'_>, from: (f64, f64), to: (f64, f64)) -> bool {
     })
 }
 
-/// The answers to a replica that asked: a tick on the line from each voter.
+/// Draws the replies to a candidate's vote request: a line with a marker from each voter.
 pub(super) fn votes(s: ViewContext<'_>, n: &NodeGlyph) -> Option<Html> {
     let tries = |screen: &Lesson| screen.checks.iter().any(|check| check.album);
     let again = s.page.lesson.screen().is_some_and(tries) && s.page.staging.layers.is_some();
     let is_new = |ballot: &&Ballot| !again || ballot.asked > s.page.staging.since;
     let ballot = n.ballot.as_ref().filter(is_new)?;
     let (x, y) = at(s, n);
-    // No mark lies on another one.
+    // Marker positions so far, to avoid overlaps.
     let mut taken: Vec<(f64, f64)> = Vec::new();
     let answers = ballot.boxes.iter().filter_map(|(voter, answer)| {
         let voter = s.run.scene.node(*voter).filter(|voter| voter.up)?;
         let (from_x, from_y) = at(s, voter);
         let straight = format!("M{from_x:.1} {from_y:.1}L{x:.1} {y:.1}");
-        let (way, (mark_x, mark_y)) = if n.role == Role::Watcher {
-            // Near to who voted: in the middle it would sit on the lines of the servers.
+        let (vote_path, (mark_x, mark_y)) = if n.role == Role::Watcher {
+            // Keep the marker near the voter. At the midpoint it would overlap the links between
+            // servers.
             (straight, (from_x + (x - from_x) * 0.3, from_y + (y - from_y) * 0.3))
         } else if s.run.scene.watched.is_some() && is_between(s, (from_x, from_y), (x, y)) {
-            // In a row of three the vote of the first would seem to be for the second: it goes over it.
+            // In a row of three, arc over the middle node, or the vote would appear to be for that
+            // node.
             let (middle, top) = ((from_x + x) / 2.0, from_y.min(y) - (x - from_x).abs() * 0.4);
-            let way = format!("M{from_x:.1} {from_y:.1}Q{middle:.1} {top:.1} {x:.1} {y:.1}");
-            (way, (from_x + (x - from_x) * 0.25, from_y + (top - from_y) * 0.375))
+            let vote_path = format!("M{from_x:.1} {from_y:.1}Q{middle:.1} {top:.1} {x:.1} {y:.1}");
+            (vote_path, (from_x + (x - from_x) * 0.25, from_y + (top - from_y) * 0.375))
         } else {
             (straight, clear_point(s, voter, n, &taken))
         };
-        // A line over a master that is gone would seem to be its vote.
-        let round =
+        // Curve around a failed master, or the vote would appear to come from it.
+        let detour =
             crate::scene::arc::round(&s.run.scene, voter, n).filter(|_| n.role != Role::Watcher);
-        let (way, (mark_x, mark_y)) = round.unwrap_or((way, (mark_x, mark_y)));
+        let (vote_path, (mark_x, mark_y)) = detour.unwrap_or((vote_path, (mark_x, mark_y)));
         let (mark, class) = match answer {
             Answer::Open | Answer::Silent => return None,
-            // Once it has won, it does not count the rest; they were for it all the same.
+            // The winner stops counting, but the remaining votes were still granted.
             Answer::Given if n.role == Role::Voter => ("M-7 1l5 5L8-7", "vote"),
             Answer::Given => ("M-7 1l5 5L8-7", "vote given"),
             Answer::Counted => ("M-7 1l5 5L8-7", "vote"),
-            // A master never says no: it is silent. A sentinel names the one that it voted for.
+            // A master refuses by not replying. A sentinel replies with the candidate it voted for.
             Answer::Refused(_) if n.role != Role::Watcher => {
                 ("M-7 0h.1M0 0h.1M7 0h.1", "vote silent")
             }
@@ -403,7 +415,7 @@ pub(super) fn votes(s: ViewContext<'_>, n: &NodeGlyph) -> Option<Html> {
         taken.push((mark_x, mark_y));
         Some(html! {
             <g {class}>
-                <path class="way" d={way} />
+                <path class="way" d={vote_path} />
                 <g transform={format!("translate({:.1} {:.1})", mark_x, mark_y)}>
                     <rect x="-15" y="-15" width="30" height="30" rx="6" /><path d={mark} />
                 </g>

@@ -1,4 +1,4 @@
-//! Slots that move at once: what each of the two masters is doing, and how long writes wait for it.
+//! Draws atomic slot migration: the progress on both masters, and how long writes are delayed.
 
 use slotscope_core::{
     node::{MoveStage, MoveView},
@@ -11,36 +11,43 @@ use yew::prelude::*;
 use super::{ViewContext, programs::HALF};
 use crate::{i18n::seconds, t};
 
-/// So much time fits into an application's row.
+/// The time span that an application's row shows.
 const ROW_MS: u32 = 4000;
-/// Longer waits are told in seconds: a phone has no room for their digits.
+/// Latencies from this value up are shown in seconds, because a phone has no room for more digits.
 const SECONDS_FROM_MS: u64 = 2000;
-/// The end of a bar: a write without any wait is still to be seen.
+/// Added to each bar's length, so that a write with no latency is still visible.
 const TIP: f64 = 1.25;
 
-/// The moves of a server, as far as the eyes of the stage know them.
+/// Returns a node's migrations, or none if the stage shows another node's view.
 fn of(s: ViewContext<'_>, host: HostIdx) -> &[MoveView] {
     let is_known = s.run.scene.eyes.is_none_or(|eyes| eyes == host);
     s.run.picture.view(host).filter(|_| is_known).map_or(&[], |view| &view.moves)
 }
 
-/// Whether a master gets a copy of this slot, which it shows to no client.
+/// Whether a master is importing a copy of `slot` that clients cannot see yet.
 pub(super) fn hides(s: ViewContext<'_>, host: HostIdx, slot: u16) -> bool {
-    let has = |one: &MoveView| one.slots.iter().any(|(a, b)| (a.get()..=b.get()).contains(&slot));
-    of(s, host).iter().any(|one| !one.is_export && one.with.is_some() && has(one))
+    let has = |migration: &MoveView| {
+        migration.slots.iter().any(|(a, b)| (a.get()..=b.get()).contains(&slot))
+    };
+    of(s, host)
+        .iter()
+        .any(|migration| !migration.is_export && migration.with.is_some() && has(migration))
 }
 
-/// The words below a master: how far it has got, and whether its writes wait.
+/// Returns a master's label lines for migration progress and paused writes.
 pub(super) fn lines(s: ViewContext<'_>, host: HostIdx) -> impl Iterator<Item = Html> {
     let (w, moves) = (s.words, of(s, host));
-    let furthest = moves.iter().filter(|one| one.with.is_some()).max_by_key(|one| one.stage);
-    let step = furthest.and_then(|one| match (one.is_export, one.stage) {
+    let furthest = moves
+        .iter()
+        .filter(|migration| migration.with.is_some())
+        .max_by_key(|migration| migration.stage);
+    let step = furthest.and_then(|migration| match (migration.is_export, migration.stage) {
         (true, MoveStage::Granted) => Some(t!(w, "move-granted")),
         (true, MoveStage::Paused) | (_, MoveStage::CleaningUp) => None,
         (true, _) => Some(t!(w, "move-copies")),
         (false, _) => Some(t!(w, "move-hides")),
     });
-    let pause = moves.iter().any(|one| one.pauses).then(|| t!(w, "move-pauses"));
+    let pause = moves.iter().any(|migration| migration.pauses).then(|| t!(w, "move-pauses"));
     let lines = [(pause, "unit trouble"), (step, "unit")].into_iter();
     lines.filter_map(|(text, class)| {
         let text = text?;
@@ -48,20 +55,21 @@ pub(super) fn lines(s: ViewContext<'_>, host: HostIdx) -> impl Iterator<Item = H
     })
 }
 
-/// An application whose waits are the subject: each write is a bar from its sending to its answer.
-pub(super) fn waits(s: ViewContext<'_>, n: u16, x: f64, wide: f64) -> Html {
+/// Draws an application's write latencies: one bar per write, from request to reply.
+pub(super) fn waits(s: ViewContext<'_>, n: u16, x: f64, width: f64) -> Html {
     let (w, staging, now) = (s.words, &s.page.staging, s.run.picture.now);
-    let Some(ledger) = s.run.picture.ledgers.get(usize::from(n)) else { return Html::default() };
+    let Some(stats) = s.run.picture.ledgers.get(usize::from(n)) else { return Html::default() };
     let middle = s.run.scene.frame_of(n).foot.0;
-    let is_small = wide < 15.0 * s.run.scene.frame.text;
-    let side = if is_small { 10.0 } else { 20.0 };
-    let (from, to) = (x - wide / 2.0 + side, x + wide / 2.0 - side);
-    let place = |at: Instant| {
+    let is_small = width < 15.0 * s.run.scene.frame.text;
+    let padding = if is_small { 10.0 } else { 20.0 };
+    let (from, to) = (x - width / 2.0 + padding, x + width / 2.0 - padding);
+    let x_at = |at: Instant| {
         let ago = u32::try_from(now.ms_since(at)).unwrap_or(ROW_MS).min(ROW_MS);
         to - (to - from) * f64::from(ago) / f64::from(ROW_MS)
     };
     let (mut bars, mut errors, y) = (String::new(), String::new(), middle + 12.0);
-    // From the newest back. One write is under way at a time: one without an answer is still waiting.
+    // Go from newest to oldest. Only one write is in flight at a time, so a write without a reply
+    // is still pending.
     let mut answered = now;
     for record in s.run.sim.history().until(now).iter().rev() {
         let What::Client { client, event } = &record.what else { continue };
@@ -72,10 +80,10 @@ pub(super) fn waits(s: ViewContext<'_>, n: u16, x: f64, wide: f64) -> Html {
             ClientEvent::Acked { .. } => answered = record.at,
             ClientEvent::Error { .. } => {
                 answered = record.at;
-                errors.push_str(&format!("M{:.1} {}v18", place(answered), y - 9.0));
+                errors.push_str(&format!("M{:.1} {}v18", x_at(answered), y - 9.0));
             }
             ClientEvent::Sent { .. } => {
-                let (left, right) = (place(record.at), place(answered) + TIP);
+                let (left, right) = (x_at(record.at), x_at(answered) + TIP);
                 bars.push_str(&format!("M{left:.1} {y}H{right:.1}"));
             }
             ClientEvent::Copied { .. }
@@ -85,27 +93,27 @@ pub(super) fn waits(s: ViewContext<'_>, n: u16, x: f64, wide: f64) -> Html {
             | ClientEvent::MapLoaded(_) => {}
         }
     }
-    let name = match ledger.only.map(|slot| slot.to_string()) {
+    let name = match stats.only.map(|slot| slot.to_string()) {
         Some(slot) if is_small => t!(w, "slot", n = slot),
         Some(slot) => t!(w, "application-of", slot = slot),
         None => t!(w, "application"),
     };
-    // What is worst is told.
-    let lost = if staging.shows(&Layer::Lost) { ledger.lost } else { 0 };
-    let slowest = ledger.slowest_ms;
-    let count = match (lost, ledger.errors) {
+    // Show only the most severe counter.
+    let lost = if staging.shows(&Layer::Lost) { stats.lost } else { 0 };
+    let slowest = stats.slowest_ms;
+    let count = match (lost, stats.errors) {
         (0, 0) if slowest < SECONDS_FROM_MS => t!(w, "app-slowest", ms = slowest.to_string()),
         (0, 0) => t!(w, "app-slowest-seconds", seconds = seconds(slowest)),
         (0, errors) => t!(w, "app-errors", n = errors),
         (lost, _) => t!(w, "app-lost", n = lost),
     };
-    let class = classes!("app", ledger.failing.then_some("failing"), staging.tone(Highlight::App));
+    let class = classes!("app", stats.failing.then_some("failing"), staging.tone(Highlight::App));
     let top = (middle - 4.0).to_string();
     html! {
-        <g {class} data-testid="application" data-errors={ledger.errors.to_string()} data-lost={ledger.lost.to_string()}>
-            <rect class="program" x={(x - wide / 2.0).to_string()} y={(middle - HALF).to_string()} width={wide.to_string()} height="48" rx="12" />
+        <g {class} data-testid="application" data-errors={stats.errors.to_string()} data-lost={stats.lost.to_string()}>
+            <rect class="program" x={(x - width / 2.0).to_string()} y={(middle - HALF).to_string()} width={width.to_string()} height="48" rx="12" />
             <text class={if is_small { "count" } else { "name" }} x={from.to_string()} y={top.clone()}>{ name }</text>
-            <text class={classes!("count", (lost + ledger.errors > 0).then_some("trouble"))} x={to.to_string()} y={top} text-anchor="end">{ count }</text>
+            <text class={classes!("count", (lost + stats.errors > 0).then_some("trouble"))} x={to.to_string()} y={top} text-anchor="end">{ count }</text>
             <path class="write took" d={bars} />
             <path class="write error" d={errors} />
         </g>

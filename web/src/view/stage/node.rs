@@ -1,4 +1,5 @@
-//! One server: shape and line say its state, hue its shard, a text says everything.
+//! Draws one node. Shape and outline show its state, hue shows its shard, and a title describes
+//! both.
 
 use slotscope_core::node::{Health, MasterLink};
 use slotscope_tutorial::{Highlight, Layer};
@@ -18,7 +19,7 @@ use crate::{
     t,
 };
 
-/// A server with its marks.
+/// Draws a node and its decorations.
 pub(super) fn node(s: ViewContext<'_>, n: &NodeGlyph) -> Html {
     let (page, staging) = (s.page, &s.page.staging);
     let (x, y) = at(s, n);
@@ -26,14 +27,15 @@ pub(super) fn node(s: ViewContext<'_>, n: &NodeGlyph) -> Html {
     let far = matches!(&s.run.tool, Tool::Wall(sides)
         if sides.get(usize::from(n.host.0)) == Some(&Side::Far));
     let unknown = beliefs::is_unknown(s, n);
-    let owned = staging.shows(&Layer::Owners);
+    let shows_owners = staging.shows(&Layer::Owners);
     let in_lab = page.route.shows_all();
     let class = classes!(
         "node",
         n.role.id(),
-        if owned { ViewContext::shard_class(n.shard) } else { "shard-none".into() },
-        // A stranger among strangers is a plain server; among owners it is the one without slots.
-        (n.role == Role::Empty && n.up && s.run.scene.voters > 0 && owned).then_some("apart"),
+        if shows_owners { ViewContext::shard_class(n.shard) } else { "shard-none".into() },
+        // A node without slots is only styled differently once other nodes own slots.
+        (n.role == Role::Empty && n.up && s.run.scene.voters > 0 && shows_owners)
+            .then_some("apart"),
         (!n.up).then_some("dead"),
         n.frozen.then_some("frozen"),
         ((in_lab || staging.shows(&Layer::Lids)) && n.up && n.lid).then_some("closed"),
@@ -45,8 +47,8 @@ pub(super) fn node(s: ViewContext<'_>, n: &NodeGlyph) -> Html {
         is_nameless(&n.place).then_some("nameless"),
     );
     let text = sentence(s, n);
-    let by_hand = page.lesson.is_free() || page.route.shows_all();
-    let roving = by_hand && s.run.selected.map_or(n.host.0 == 0, |h| h == n.host);
+    let is_interactive = page.lesson.is_free() || page.route.shows_all();
+    let roving = is_interactive && s.run.selected.map_or(n.host.0 == 0, |h| h == n.host);
     let (host, port) = (n.host, n.port);
     let onclick = s.link.callback(move |e: MouseEvent| {
         e.stop_propagation();
@@ -59,13 +61,13 @@ pub(super) fn node(s: ViewContext<'_>, n: &NodeGlyph) -> Html {
             key={port.to_string()}
             {class}
             style={format!("transform:translate({x:.1}px,{y:.1}px)")}
-            role={if by_hand { "button" } else { "img" }}
+            role={if is_interactive { "button" } else { "img" }}
             data-answers={page.answer_of(host).is_some().then_some("true")}
-            tabindex={by_hand.then_some(if roving { "0" } else { "-1" })}
-            aria-pressed={by_hand.then(|| selected.to_string())}
+            tabindex={is_interactive.then_some(if roving { "0" } else { "-1" })}
+            aria-pressed={is_interactive.then(|| selected.to_string())}
             {onclick}
-            onmouseenter={(!by_hand).then(|| point(Some(port)))}
-            onmouseleave={(!by_hand).then(|| point(None))}
+            onmouseenter={(!is_interactive).then(|| point(Some(port)))}
+            onmouseleave={(!is_interactive).then(|| point(None))}
             data-testid="node"
             data-node={port.to_string()}
             data-role={n.role.id()}
@@ -83,20 +85,20 @@ pub(super) fn node(s: ViewContext<'_>, n: &NodeGlyph) -> Html {
             <circle class="touch" r={(n.place.r + 10.0).max(24.0).to_string()} />
             if staging.shows(&Layer::Machines) && s.run.scene.apart.is_none() && (!n.up || is_subject(s, n)) { { machine(s, n) } }
             { body(s, n) }
-            { names(s, n, owned) }
+            { names(s, n, shows_owners) }
             if n.frozen { { bars(n.place.r) } }
             { marks::marks(s, n, selected) }
         </g>
     }
 }
 
-/// The sign of a process that stands still, below its name.
+/// Draws the pause icon below the name of a frozen node.
 fn bars(r: f64) -> Html {
     let (x, y, long) = (r * 0.13, r * 0.36, r * 0.36);
     html! { <path class="bars" d={format!("M-{x:.1} {y:.1}v{long:.1}M{x:.1} {y:.1}v{long:.1}")} /> }
 }
 
-/// The stable name of a health that tests use.
+/// Returns the stable `data-health` value that tests use.
 pub(in super::super) const fn health_id(health: Health) -> &'static str {
     match health {
         Health::Ok => "ok",
@@ -105,7 +107,7 @@ pub(in super::super) const fn health_id(health: Health) -> &'static str {
     }
 }
 
-/// A master is a disc, a replica a vessel filled with its data.
+/// Draws a master as a disc, and a replica as a square filled in proportion to its data.
 fn body(s: ViewContext<'_>, n: &NodeGlyph) -> Html {
     let r = n.place.r;
     if n.role == Role::Watcher {
@@ -121,12 +123,12 @@ fn body(s: ViewContext<'_>, n: &NodeGlyph) -> Html {
         };
     }
     let (corner, side) = ((-r).to_string(), (2.0 * r).to_string());
-    let held = 2.0 * r * marks::share(s, n);
+    let fill_height = 2.0 * r * marks::share(s, n);
     html! {
         <>
             <rect class="body" x={corner.clone()} y={corner.clone()} width={side.clone()} height={side.clone()} rx={(r * 0.31).to_string()} />
             if n.up {
-                <rect class="held" x={corner} y={(r - held).to_string()} width={side} height={held.to_string()} clip-path="url(#vessel)" />
+                <rect class="held" x={corner} y={(r - fill_height).to_string()} width={side} height={fill_height.to_string()} clip-path="url(#vessel)" />
             } else {
                 <rect class="plate" x={(-r * 0.76).to_string()} y={(-r * 0.76).to_string()} width={(r * 1.52).to_string()} height={(r * 1.52).to_string()} rx="6" />
             }
@@ -134,7 +136,8 @@ fn body(s: ViewContext<'_>, n: &NodeGlyph) -> Html {
     }
 }
 
-/// What the words do not speak of is pale; where news spreads, whoever has not heard it.
+/// Returns the class that dims a node that is not highlighted or, when the lesson follows gossip,
+/// has not received it yet.
 fn tone(s: ViewContext<'_>, n: &NodeGlyph) -> Option<&'static str> {
     let staging = &s.page.staging;
     if staging.news_of().and_then(|port| s.run.picture.by_port(port)).is_none() {
@@ -143,30 +146,30 @@ fn tone(s: ViewContext<'_>, n: &NodeGlyph) -> Option<&'static str> {
     (!beliefs::has_news(s, n)).then_some("pale")
 }
 
-/// Whether the words ask about this master.
+/// Whether `n` is a master that the lesson highlights with a ring.
 fn is_subject(s: ViewContext<'_>, n: &NodeGlyph) -> bool {
     let staging = &s.page.staging;
     n.role == Role::Voter && staging.ringed && staging.points.contains(&Highlight::Node(n.port))
 }
 
-/// The machine of a program: it lives on when the program dies, unless its power went with it.
+/// Draws the machine around a node. It stays on when the process dies, unless the power failed.
 fn machine(s: ViewContext<'_>, n: &NodeGlyph) -> Html {
-    // Without power nothing leaves the machine any more.
-    let dark = !n.up && s.run.scene.cuts.iter().any(|(from, _)| *from == n.host);
+    // A power failure shows as a stopped process with a cut outbound link.
+    let is_powered_off = !n.up && s.run.scene.cuts.iter().any(|(from, _)| *from == n.host);
     let half = n.place.r + 16.0;
-    let text = if dark { t!(s.words, "machine-off") } else { t!(s.words, "machine-on") };
+    let text = if is_powered_off { t!(s.words, "machine-off") } else { t!(s.words, "machine-on") };
     html! {
-        <g class={if dark { "machine dark" } else { "machine" }}>
+        <g class={if is_powered_off { "machine dark" } else { "machine" }}>
             <rect x={(-half).to_string()} y={(-half).to_string()} width={(2.0 * half).to_string()} height={(2.0 * half).to_string()} rx="10" />
             <text class="small" y={(-half - 8.0).to_string()} text-anchor="middle">{ text }</text>
         </g>
     }
 }
 
-fn names(s: ViewContext<'_>, n: &NodeGlyph, owned: bool) -> Html {
+fn names(s: ViewContext<'_>, n: &NodeGlyph, shows_owners: bool) -> Html {
     let size = s.run.scene.frame.text;
     let is_crowd = is_crowd(s.run.scene.nodes.len());
-    let is_lettered = owned && !is_crowd && sentinels::is_lettered(s, n);
+    let is_lettered = shows_owners && !is_crowd && sentinels::is_lettered(s, n);
     let letter = if is_lettered { letter(n.shard) } else { String::new() };
     let y = if letter.is_empty() { size * 0.36 } else { size * 0.55 };
     html! {
@@ -177,7 +180,7 @@ fn names(s: ViewContext<'_>, n: &NodeGlyph, owned: bool) -> Html {
     }
 }
 
-/// Everything about a server in one sentence, for those who do not see the stage.
+/// Describes a node in one sentence, for screen readers.
 pub(super) fn sentence(s: ViewContext<'_>, n: &NodeGlyph) -> String {
     let (w, page) = (s.words, s.page);
     let port = n.port.to_string();
@@ -217,7 +220,7 @@ pub(super) fn sentence(s: ViewContext<'_>, n: &NodeGlyph) -> String {
             t!(w, "caption-pfail", n = n, of = of, needed = halo.needed)
         });
     }
-    // Epochs, offsets and who refuses clients are words of the lab.
+    // Only the lab mentions epochs, offsets and refusing clients.
     if !page.route.shows_all() {
         return text;
     }

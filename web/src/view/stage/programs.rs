@@ -1,5 +1,5 @@
-//! Programs at the foot of the stage: the application with its writes, the reader's own client with
-//! its slot map and questions, or what was typed at a server.
+//! Draws the clients at the bottom of the stage: applications and their writes, the reader's client
+//! with its slot map and requests, or a transcript of typed commands.
 
 use slotscope_core::sim::{ClientEvent, What};
 use slotscope_tutorial::{Highlight, Layer, ReaderClient};
@@ -15,31 +15,31 @@ use crate::{
     t,
 };
 
-/// Half the height of the strip.
+/// Half the height of an application's box.
 pub(super) const HALF: f64 = 24.0;
-/// Writes that the strip remembers.
+/// The number of writes that an application normally shows.
 const WRITES: usize = 100;
-/// Writes that it remembers at most, closer to one another, so that the lost ones are still there when
-/// they are counted.
+/// The most writes shown, packed closer together so that lost writes are still visible when they
+/// are counted.
 const WRITES_MAX: usize = 400;
-/// Typed lines that find room.
+/// The most commands shown in a transcript.
 const LINES_MAX: usize = 5;
-/// Letters of an answer that find room below the stage.
+/// The most characters shown of a reply.
 const ANSWER_MAX: usize = 60;
 
-/// Whatever stands at the foot.
+/// Draws the clients that the current route and layers call for.
 pub(super) fn programs(s: ViewContext<'_>) -> Html {
     let staging = &s.page.staging;
     let lab = matches!(s.page.route, Route::Lab { .. });
     html! {
         <>
             if lab {
-                { for s.run.scene.programs.iter().map(|(n, x, wide)| program(s, *n, *x, *wide)) }
+                { for s.run.scene.programs.iter().map(|(n, x, width)| program(s, *n, *x, *width)) }
             } else if staging.shows(&Layer::App) {
                 if s.run.scene.watched.is_some() {
-                    { for s.run.scene.programs.iter().map(|(n, x, wide)| application(s, *n, *x, *wide)) }
+                    { for s.run.scene.programs.iter().map(|(n, x, width)| application(s, *n, *x, *width)) }
                 } else if staging.shows(&Layer::Waits) {
-                    { for s.run.scene.programs.iter().map(|(n, x, wide)| moves::waits(s, *n, *x, *wide)) }
+                    { for s.run.scene.programs.iter().map(|(n, x, width)| moves::waits(s, *n, *x, *width)) }
                 } else if staging.has_room(Highlight::App) {
                     { application(s, 0, s.run.scene.frame.centre.0, s.run.scene.frame.foot.1) }
                 }
@@ -53,109 +53,110 @@ pub(super) fn programs(s: ViewContext<'_>) -> Html {
     }
 }
 
-/// From the application to whoever may answer it.
+/// Draws lines from each application to the nodes that can serve it.
 pub(super) fn wires(s: ViewContext<'_>, nodes: &[&NodeGlyph]) -> Html {
     let programs = s.run.scene.programs.iter();
-    // From the middles of two programs, the lines to the top server would run behind the two below it.
+    // With two applications, lines from their centers to the top node would pass behind the two
+    // lower nodes.
     let is_near = s.page.staging.layers.is_some() && s.page.staging.shows(&Layer::Waits);
-    let lines = programs.flat_map(|(of, x, wide)| {
-        // Applications stand with the first group of a wall.
-        let ledger = s.run.picture.ledgers.get(usize::from(*of));
-        let only = ledger.and_then(|app| app.only);
-        let y = s.run.scene.frame_of(*of).foot.0 - HALF;
-        let reached = move |n: &&&NodeGlyph| {
-            // Where not everybody belongs to one cluster, it reaches whom it knows.
+    let lines = programs.flat_map(|(app_index, x, width)| {
+        // In a partition, applications belong to the first group.
+        let stats = s.run.picture.ledgers.get(usize::from(*app_index));
+        let only = stats.and_then(|app| app.only);
+        let y = s.run.scene.frame_of(*app_index).foot.0 - HALF;
+        let is_reachable = move |n: &&&NodeGlyph| {
+            // In the Sentinel comparison, an application connects to the nodes in its own slot map.
             if s.run.scene.watched.is_some() {
-                let mut known = ledger.into_iter().flat_map(|app| &app.map);
+                let mut known = stats.into_iter().flat_map(|app| &app.map);
                 return known.any(|(.., owner)| *owner == n.host);
             }
             let sides = &s.run.scene.sides;
-            let keeps = |slot| {
+            let owns = |slot| {
                 let view = s.run.picture.view(n.host);
                 view.is_some_and(|view| view.owner(slot).is_some_and(|owner| owner.id == view.id))
             };
             n.role == Role::Voter
                 && sides.get(usize::from(n.host.0)).is_none_or(|side| *side <= 1)
-                && only.is_none_or(keeps)
+                && only.is_none_or(owns)
         };
-        nodes.iter().filter(reached).map(move |n| {
+        nodes.iter().filter(is_reachable).map(move |n| {
             let (to_x, to_y) = at(s, n);
-            let reach = if is_near { (wide / 2.0 - HALF / 2.0).max(0.0) } else { 0.0 };
+            let reach = if is_near { (width / 2.0 - HALF / 2.0).max(0.0) } else { 0.0 };
             let x = to_x.max(x - reach).min(x + reach);
-            html! { <path key={format!("{of}-{}", n.port)} class="wire" d={format!("M{x} {y}L{to_x:.1} {to_y:.1}")} /> }
+            html! { <path key={format!("{app_index}-{}", n.port)} class="wire" d={format!("M{x} {y}L{to_x:.1} {to_y:.1}")} /> }
         })
     });
     html! { <g class={classes!(s.page.staging.tone(Highlight::App))}>{ for lines }</g> }
 }
 
-/// A program in the lab: its name, its own map of the slots, and what it met. Its writes stand on the
-/// line of time below.
-fn program(s: ViewContext<'_>, n: u16, x: f64, wide: f64) -> Html {
+/// Draws an application in the lab: its name, slot map and error count. Its writes appear on the
+/// timeline.
+fn program(s: ViewContext<'_>, n: u16, x: f64, width: f64) -> Html {
     let (page, w) = (s.page, s.words);
-    let Some(ledger) = s.run.picture.ledgers.get(usize::from(n)) else { return Html::default() };
-    let (left, middle) = (x - wide / 2.0, s.run.scene.frame_of(n).foot.0);
+    let Some(stats) = s.run.picture.ledgers.get(usize::from(n)) else { return Html::default() };
+    let (left, middle) = (x - width / 2.0, s.run.scene.frame_of(n).foot.0);
     let text = s.run.scene.frame.text;
-    let (name, wall) = (
+    let (name, is_projector) = (
         if n == 0 { t!(w, "application") } else { t!(w, "application-n", n = n + 1) },
         page.settings.on_wall(),
     );
-    let (in_x, in_wide) = (left + 20.0, wide - 40.0);
-    let notes = ledger.map.iter().map(|(from, to, owner)| {
-        let at = in_x + on_ruler(u32::from(from.get()), in_wide);
-        let long = on_ruler(u32::from(to.get()) - u32::from(from.get()) + 1, in_wide).max(1.0);
-        html! { <rect class={classes!("band", ViewContext::shard_class(s.run.picture.letter(*owner)))} x={at.to_string()} y={(middle + 9.0).to_string()} width={long.to_string()} height="5" /> }
+    let (inner_x, inner_width) = (left + 20.0, width - 40.0);
+    let ranges = stats.map.iter().map(|(from, to, owner)| {
+        let at = inner_x + on_ruler(u32::from(from.get()), inner_width);
+        let range_width = on_ruler(u32::from(to.get()) - u32::from(from.get()) + 1, inner_width).max(1.0);
+        html! { <rect class={classes!("band", ViewContext::shard_class(s.run.picture.letter(*owner)))} x={at.to_string()} y={(middle + 9.0).to_string()} width={range_width.to_string()} height="5" /> }
     });
-    // What is worst is told.
-    let (count, bad) = match (ledger.lost, ledger.errors) {
+    // Show only the most severe counter.
+    let (count, bad) = match (stats.lost, stats.errors) {
         (0, errors) => (t!(w, "app-errors", n = errors), errors > 0),
         (lost, _) => (t!(w, "app-lost", n = lost), true),
     };
-    let high = if wall { 60.0 } else { 46.0 };
-    // What became of its writes; the tab does the same for the keyboard.
+    let height = if is_projector { 60.0 } else { 46.0 };
+    // A click opens the Writes tab. Keyboard users select the tab directly.
     let open = s.link.callback(|e: MouseEvent| {
         e.stop_propagation();
         Event::Page(Msg::TabChosen(Tab::Writes))
     });
     html! {
-        <g key={format!("program-{n}")} onclick={open} class={classes!("pressed", "app", ledger.failing.then_some("failing"))} data-testid="application" data-errors={ledger.errors.to_string()} data-lost={ledger.lost.to_string()}>
-            <rect class="program" x={left.to_string()} y={(middle - 24.0).to_string()} width={wide.to_string()} height={high.to_string()} rx="20" />
-            <text class="name" x={in_x.to_string()} y={(middle + text * 0.1).to_string()}>{ name }</text>
-            <text class={classes!("count", bad.then_some("trouble"))} x={(in_x + in_wide).to_string()} y={(middle + text * 0.1).to_string()} text-anchor="end">{ count }</text>
-            <g aria-hidden="true">{ for notes }</g>
+        <g key={format!("program-{n}")} onclick={open} class={classes!("pressed", "app", stats.failing.then_some("failing"))} data-testid="application" data-errors={stats.errors.to_string()} data-lost={stats.lost.to_string()}>
+            <rect class="program" x={left.to_string()} y={(middle - 24.0).to_string()} width={width.to_string()} height={height.to_string()} rx="20" />
+            <text class="name" x={inner_x.to_string()} y={(middle + text * 0.1).to_string()}>{ name }</text>
+            <text class={classes!("count", bad.then_some("trouble"))} x={(inner_x + inner_width).to_string()} y={(middle + text * 0.1).to_string()} text-anchor="end">{ count }</text>
+            <g aria-hidden="true">{ for ranges }</g>
         </g>
     }
 }
 
-/// The application: a tick for each write, longer and red where it failed.
-fn application(s: ViewContext<'_>, n: u16, x: f64, wide: f64) -> Html {
+/// Draws an application in a lesson: one tick per write, longer and red for a failed one.
+fn application(s: ViewContext<'_>, n: u16, x: f64, width: f64) -> Html {
     let (page, w) = (s.page, s.words);
-    let Some(ledger) = s.run.picture.ledgers.get(usize::from(n)) else { return Html::default() };
+    let Some(stats) = s.run.picture.ledgers.get(usize::from(n)) else { return Html::default() };
     let middle = s.run.scene.frame_of(n).foot.0;
-    let (left, half, is_half) = (x - wide / 2.0, HALF, s.run.scene.watched.is_some());
+    let (left, half, is_half) = (x - width / 2.0, HALF, s.run.scene.watched.is_some());
     let about_lost = page.staging.layers.is_some() && page.staging.shows(&Layer::Lost);
-    let lost = about_lost && ledger.lost > 0;
-    let both = lost && ledger.errors > 0 && !page.staging.sparse && wide > 400.0;
-    // Between its name and the count, which are larger on a wall.
-    let wall = page.settings.on_wall();
-    let begins = if page.settings.narrow || is_half || wall { 0.35 } else { 0.29 };
-    let ends = match (both, wall) {
+    let lost = about_lost && stats.lost > 0;
+    let both = lost && stats.errors > 0 && !page.staging.sparse && width > 400.0;
+    // The ticks go between the name and the count, which are larger on a projector.
+    let is_projector = page.settings.on_wall();
+    let begins = if page.settings.narrow || is_half || is_projector { 0.35 } else { 0.29 };
+    let ends = match (both, is_projector) {
         (true, _) => 0.6,
         (false, true) => 0.67,
         (false, false) => 0.73,
     };
-    let (from, to) = (left + wide * begins, left + wide * ends);
+    let (from, to) = (left + width * begins, left + width * ends);
     let past = s.run.sim.history().until(s.run.picture.now).iter().rev();
     let events = past.filter_map(|record| match &record.what {
         What::Client { client, event } if *client == n => Some(event),
         _ => None,
     });
-    let mut gone = Vec::new();
+    let mut lost_writes = Vec::new();
     let writes = events.filter_map(|event| match event {
-        ClientEvent::Acked { write } if gone.contains(write) => Some("write lost"),
+        ClientEvent::Acked { write } if lost_writes.contains(write) => Some("write lost"),
         ClientEvent::Acked { .. } => Some("write"),
         ClientEvent::Error { .. } => Some("write error"),
         ClientEvent::LostWrite { write, .. } => {
-            gone.push(*write);
+            lost_writes.push(*write);
             None
         }
         ClientEvent::Sent { .. }
@@ -166,13 +167,13 @@ fn application(s: ViewContext<'_>, n: u16, x: f64, wide: f64) -> Html {
     });
     let mut paths =
         [("write", String::new()), ("write error", String::new()), ("write lost", String::new())];
-    // Large letters leave no room for ticks in one half.
-    let room = match (wall && is_half, lost) {
+    // The projector font leaves no room for ticks in a half-width box.
+    let capacity = match (is_projector && is_half, lost) {
         (true, _) => 0,
         (false, true) => WRITES_MAX,
         (false, false) => WRITES,
     };
-    let writes: Vec<&str> = writes.take(room).collect();
+    let writes: Vec<&str> = writes.take(capacity).collect();
     let first_lost = writes.iter().rposition(|class| *class == "write lost");
     let shown = first_lost.map_or(WRITES, |at| WRITES.max(at + 10));
     let step = (to - from) / f64::from(u32::try_from(shown).unwrap_or(1));
@@ -183,15 +184,15 @@ fn application(s: ViewContext<'_>, n: u16, x: f64, wide: f64) -> Html {
             path.push_str(&format!("M{x:.1} {}v{}", middle - half, half * 2.0));
         }
     }
-    let errors = t!(w, "app-errors", n = ledger.errors);
+    let errors = t!(w, "app-errors", n = stats.errors);
     let count = match (lost, both) {
         (false, _) => errors,
-        (true, false) => t!(w, "app-lost", n = ledger.lost),
-        (true, true) => format!("{errors}{}{}", t!(w, "list"), t!(w, "app-lost", n = ledger.lost)),
+        (true, false) => t!(w, "app-lost", n = stats.lost),
+        (true, true) => format!("{errors}{}{}", t!(w, "list"), t!(w, "app-lost", n = stats.lost)),
     };
     let class = classes!(
         "app",
-        ledger.failing.then_some("failing"),
+        stats.failing.then_some("failing"),
         about_lost.then_some("about-lost"),
         page.staging.tone(Highlight::App)
     );
@@ -199,58 +200,59 @@ fn application(s: ViewContext<'_>, n: u16, x: f64, wide: f64) -> Html {
         <g
             {class}
             data-testid="application"
-            data-failing={ledger.failing.to_string()}
-            data-errors={ledger.errors.to_string()}
-            data-lost={ledger.lost.to_string()}
+            data-failing={stats.failing.to_string()}
+            data-errors={stats.errors.to_string()}
+            data-lost={stats.lost.to_string()}
         >
-            <rect class="program" x={left.to_string()} y={(middle - half).to_string()} width={wide.to_string()} height="48" rx="24" />
+            <rect class="program" x={left.to_string()} y={(middle - half).to_string()} width={width.to_string()} height="48" rx="24" />
             <text class="name" x={(left + 20.0).to_string()} y={(middle + 5.0).to_string()}>{ t!(w, "application") }</text>
             { for paths.into_iter().map(|(class, d)| html! { <path {class} {d} /> }) }
-            <text class="count" x={(left + wide - 20.0).to_string()} y={(middle + 5.0).to_string()} text-anchor="end">{ count }</text>
+            <text class="count" x={(left + width - 20.0).to_string()} y={(middle + 5.0).to_string()} text-anchor="end">{ count }</text>
         </g>
     }
 }
 
-/// The last line of what was typed: as low as the stage goes, so that many lines cover no server.
+/// Returns the baseline of the transcript's last line: as low as possible, so that a long
+/// transcript covers no node.
 fn typed_foot(s: ViewContext<'_>) -> f64 {
     let frame = &s.run.scene.frame;
     (frame.size.1 - frame.text * 0.4).min(frame.foot.0 + frame.text * 1.4)
 }
 
-/// What was typed at a server, and what it said; the last line stands at `foot`.
-fn typed(s: ViewContext<'_>, talks: &[&CommandExchange], foot: f64) -> Html {
+/// Draws a transcript of commands and replies, with the last line at `bottom`.
+fn typed(s: ViewContext<'_>, exchanges: &[&CommandExchange], bottom: f64) -> Html {
     let frame = s.run.scene.frame;
     let x = frame.centre.0.to_string();
     let row = frame.text * if s.page.settings.on_wall() { 0.8 } else { 1.12 };
-    // What was typed at every server is said once.
+    // A command that was sent to every node is shown once.
     let servers = s.run.scene.nodes.len();
-    let is_first = |at: usize| at == 0 || talks[at - 1].words != talks[at].words;
-    let to_all = |words: &[String]| {
-        servers > 1 && talks.iter().filter(|talk| talk.words == words).count() >= servers
+    let is_first = |at: usize| at == 0 || exchanges[at - 1].words != exchanges[at].words;
+    let to_all = |args: &[String]| {
+        servers > 1 && exchanges.iter().filter(|exchange| exchange.words == args).count() >= servers
     };
-    let told = (0..talks.len()).filter(|at| is_first(*at) || !to_all(&talks[*at].words));
-    let talks: Vec<&CommandExchange> = told.map(|at| talks[at]).collect();
-    let first = talks.len().saturating_sub(if s.page.staging.sparse { 3 } else { LINES_MAX });
-    let mut y = foot;
-    let lines = talks[first..].iter().rev().map(|talk| {
-        let question = line(s, talk);
-        let answer = talk.answer.as_ref().map(|answer| short(s, answer, ANSWER_MAX));
-        let length = question.chars().count() + answer.as_ref().map_or(0, |a| a.chars().count());
-        // A long answer has a line of its own.
+    let shown = (0..exchanges.len()).filter(|at| is_first(*at) || !to_all(&exchanges[*at].words));
+    let exchanges: Vec<&CommandExchange> = shown.map(|at| exchanges[at]).collect();
+    let first = exchanges.len().saturating_sub(if s.page.staging.sparse { 3 } else { LINES_MAX });
+    let mut y = bottom;
+    let lines = exchanges[first..].iter().rev().map(|exchange| {
+        let command = line(s, exchange);
+        let reply = exchange.answer.as_ref().map(|reply| short(s, reply, ANSWER_MAX));
+        let length = command.chars().count() + reply.as_ref().map_or(0, |a| a.chars().count());
+        // A long reply gets its own line.
         let is_long = length > if s.page.staging.sparse { 34 } else { 76 };
         let at = if is_long { y - row } else { y };
         y = at - row;
         html! {
             <text class="code said" x={x.clone()} y={at.to_string()} text-anchor="middle">
                 <tspan class="unit">
-                    if to_all(&talk.words) { { t!(s.words, "to-all") } } else { { s.run.picture.port(talk.host) } }{ "> " }
+                    if to_all(&exchange.words) { { t!(s.words, "to-all") } } else { { s.run.picture.port(exchange.host) } }{ "> " }
                 </tspan>
-                { question }
-                if let Some(answer) = answer {
+                { command }
+                if let Some(reply) = reply {
                     if is_long {
-                        <tspan class="answer-is" x={x.clone()} dy={row.to_string()}>{ answer }</tspan>
+                        <tspan class="answer-is" x={x.clone()} dy={row.to_string()}>{ reply }</tspan>
                     } else {
-                        <tspan class="answer-is" dx="10">{ answer }</tspan>
+                        <tspan class="answer-is" dx="10">{ reply }</tspan>
                     }
                 }
             </text>
@@ -259,8 +261,8 @@ fn typed(s: ViewContext<'_>, talks: &[&CommandExchange], foot: f64) -> Html {
     html! { <g data-testid="typed">{ for lines.collect::<Vec<_>>().into_iter().rev() }</g> }
 }
 
-/// A command as it would be typed; the names of nodes are long, so they are described.
-pub(super) fn line(s: ViewContext<'_>, talk: &CommandExchange) -> String {
+/// Formats a command as typed, with a short description in place of each node ID.
+pub(super) fn line(s: ViewContext<'_>, exchange: &CommandExchange) -> String {
     let word = |word: &String| {
         let host = word.strip_prefix("@n").and_then(|n| n.parse().ok());
         host.map_or_else(
@@ -274,92 +276,92 @@ pub(super) fn line(s: ViewContext<'_>, talk: &CommandExchange) -> String {
             },
         )
     };
-    talk.words.iter().map(word).collect::<Vec<_>>().join(" ")
+    exchange.words.iter().map(word).collect::<Vec<_>>().join(" ")
 }
 
-/// The beginning of an answer: what counts of an error stands in front.
-pub(super) fn short(s: ViewContext<'_>, answer: &str, most: usize) -> String {
+/// Truncates a reply, keeping the start because an error's code comes first.
+pub(super) fn short(s: ViewContext<'_>, reply: &str, max_chars: usize) -> String {
     let sparse = s.page.staging.sparse;
-    let most = if sparse { most.min(34) } else { most };
-    if answer.lines().count() > 1 {
+    let max_chars = if sparse { max_chars.min(34) } else { max_chars };
+    if reply.lines().count() > 1 {
         return t!(s.words, "answer-lines");
     }
-    let answer = answer.strip_prefix("(error) ").unwrap_or(answer);
-    // A small stage has no room for the host; the port says which server.
-    if sparse && (answer.starts_with("MOVED ") || answer.starts_with("ASK ")) {
-        return answer.replace("127.0.0.1", "");
+    let reply = reply.strip_prefix("(error) ").unwrap_or(reply);
+    // A small stage has no room for the host, and the port identifies the node.
+    if sparse && (reply.starts_with("MOVED ") || reply.starts_with("ASK ")) {
+        return reply.replace("127.0.0.1", "");
     }
-    if answer.chars().count() <= most {
-        return answer.into();
+    if reply.chars().count() <= max_chars {
+        return reply.into();
     }
-    let mut kept = String::new();
-    for word in answer.split(' ') {
-        if kept.chars().count() + word.chars().count() > most - 2 {
+    let mut prefix = String::new();
+    for word in reply.split(' ') {
+        if prefix.chars().count() + word.chars().count() > max_chars - 2 {
             break;
         }
-        kept.push_str(word);
-        kept.push(' ');
+        prefix.push_str(word);
+        prefix.push(' ');
     }
-    kept + "…"
+    prefix + "…"
 }
 
-/// The reader's client with what it knows, and its last questions.
-fn client(s: ViewContext<'_>, you: &ReaderClient) -> Html {
+/// Draws the reader's client with its slot map and latest requests.
+fn client(s: ViewContext<'_>, reader: &ReaderClient) -> Html {
     let (page, w) = (s.page, s.words);
     let frame = s.run.scene.frame;
-    let talks = &s.run.details.talks;
+    let exchanges = &s.run.details.talks;
     let narrow = page.settings.narrow;
-    let (of_admin, of_program): (Vec<&CommandExchange>, Vec<&CommandExchange>) =
-        talks.iter().partition(|talk| talk.is_admin());
-    // A phone has room for one of the two.
+    let (admin_commands, client_commands): (Vec<&CommandExchange>, Vec<&CommandExchange>) =
+        exchanges.iter().partition(|exchange| exchange.is_admin());
+    // A phone has room for the client or the admin commands, but not both.
     if narrow && !page.staging.means(Highlight::You) {
-        return typed(s, &of_admin, frame.foot.0 + 14.0);
+        return typed(s, &admin_commands, frame.foot.0 + 14.0);
     }
-    let (x, y, wide, high) = reader_client::client(&frame, narrow, page.settings.on_wall());
-    let (notes_x, notes_w) = (x + 24.0, wide - 48.0);
-    let (name_y, notes_y) = if narrow { (y + 21.0, y + 30.0) } else { (y + 31.0, y + high - 38.0) };
-    let notes = you.map.ranges().iter().map(|(from, to, owner)| {
-        let left = notes_x + on_ruler(u32::from(from.get()), notes_w);
-        let span = on_ruler(u32::from(to.get()) - u32::from(from.get()) + 1, notes_w);
+    let (x, y, width, height) = reader_client::client(&frame, narrow, page.settings.on_wall());
+    let (map_x, map_width) = (x + 24.0, width - 48.0);
+    let (name_y, map_y) = if narrow { (y + 21.0, y + 30.0) } else { (y + 31.0, y + height - 38.0) };
+    let notes = reader.map.ranges().iter().map(|(from, to, owner)| {
+        let left = map_x + on_ruler(u32::from(from.get()), map_width);
+        let span = on_ruler(u32::from(to.get()) - u32::from(from.get()) + 1, map_width);
         let shard = s.run.picture.by_port(owner.port).and_then(|host| s.run.picture.letter(host));
-        // A single slot is less than a hair: it stands out above and below.
-        let (wide, out) = if span < 4.0 { (5.0, 4.0) } else { (span, 0.0) };
+        // A single slot would be too thin to see, so draw it wider and taller.
+        let (width, overhang) = if span < 4.0 { (5.0, 4.0) } else { (span, 0.0) };
         let piece = html! {
-            <rect class={classes!("band", ViewContext::shard_class(shard), (out > 0.0).then_some("single"))} x={left.to_string()} y={(notes_y - out).to_string()} width={wide.to_string()} height={(12.0 + 2.0 * out).to_string()} />
+            <rect class={classes!("band", ViewContext::shard_class(shard), (overhang > 0.0).then_some("single"))} x={left.to_string()} y={(map_y - overhang).to_string()} width={width.to_string()} height={(12.0 + 2.0 * overhang).to_string()} />
         };
-        (out > 0.0, piece)
+        (overhang > 0.0, piece)
     });
     let mut notes: Vec<(bool, Html)> = notes.collect();
     notes.sort_by_key(|(single, _)| *single);
-    let knows = if you.map.ranges().is_empty() {
-        t!(w, "knows-port", port = you.last.port.to_string())
+    let caption = if reader.map.ranges().is_empty() {
+        t!(w, "knows-port", port = reader.last.port.to_string())
     } else {
         t!(w, "slot-map-of-it")
     };
     html! {
-        <g class={classes!("you", page.staging.tone(Highlight::You))} data-testid="client" data-notes={you.map.ranges().len().to_string()}>
-            { questions::questions(s, &of_program, (x, y, wide)) }
-            if !page.staging.sparse && !of_admin.is_empty() { { by_admin(s, &of_admin) } }
-            <rect class="program" x={x.to_string()} y={y.to_string()} width={wide.to_string()} height={high.to_string()} rx="20" />
-            <text class="name" x={notes_x.to_string()} y={name_y.to_string()}>{ t!(w, "your-program") }</text>
-            <text class="small" x={(notes_x + notes_w).to_string()} y={name_y.to_string()} text-anchor="end">{ knows }</text>
-            <rect class="notes" x={notes_x.to_string()} y={notes_y.to_string()} width={notes_w.to_string()} height="12" rx="2" />
+        <g class={classes!("you", page.staging.tone(Highlight::You))} data-testid="client" data-notes={reader.map.ranges().len().to_string()}>
+            { questions::questions(s, &client_commands, (x, y, width)) }
+            if !page.staging.sparse && !admin_commands.is_empty() { { by_admin(s, &admin_commands) } }
+            <rect class="program" x={x.to_string()} y={y.to_string()} width={width.to_string()} height={height.to_string()} rx="20" />
+            <text class="name" x={map_x.to_string()} y={name_y.to_string()}>{ t!(w, "your-program") }</text>
+            <text class="small" x={(map_x + map_width).to_string()} y={name_y.to_string()} text-anchor="end">{ caption }</text>
+            <rect class="notes" x={map_x.to_string()} y={map_y.to_string()} width={map_width.to_string()} height="12" rx="2" />
             { for notes.into_iter().map(|(_, piece)| piece) }
         </g>
     }
 }
 
-/// What the person who runs the cluster does stands apart from the program, under the slots.
-fn by_admin(s: ViewContext<'_>, talks: &[&CommandExchange]) -> Html {
+/// Draws admin commands below the slot ruler, apart from the client's requests.
+fn by_admin(s: ViewContext<'_>, exchanges: &[&CommandExchange]) -> Html {
     let frame = s.run.scene.frame;
     let (x, top) =
         (frame.ruler.0 + frame.ruler.2, frame.ruler.1 + frame.ruler.3 + frame.text * 2.0);
-    let first = talks.len().saturating_sub(LINES_MAX);
-    let lines = (1_u32..).zip(&talks[first..]).map(|(down, talk)| {
+    let first = exchanges.len().saturating_sub(LINES_MAX);
+    let lines = (1_u32..).zip(&exchanges[first..]).map(|(row, exchange)| {
         html! {
-            <text class="code said" x={x.to_string()} y={(top + f64::from(down) * frame.text * 1.12).to_string()} text-anchor="end">
-                <tspan class="unit">{ s.run.picture.port(talk.host) }{ "> " }</tspan>{ line(s, talk) }
-                if let Some(answer) = &talk.answer { <tspan class="answer-is" dx="10">{ short(s, answer, ANSWER_MAX) }</tspan> }
+            <text class="code said" x={x.to_string()} y={(top + f64::from(row) * frame.text * 1.12).to_string()} text-anchor="end">
+                <tspan class="unit">{ s.run.picture.port(exchange.host) }{ "> " }</tspan>{ line(s, exchange) }
+                if let Some(answer) = &exchange.answer { <tspan class="answer-is" dx="10">{ short(s, answer, ANSWER_MAX) }</tspan> }
             </text>
         }
     });

@@ -1,5 +1,5 @@
-//! What was asked and answered: an arrow to whoever was asked, and one back if the answer sends the
-//! client elsewhere. Servers pass nothing on, so no arrow leads from one to another.
+//! Draws client requests: an arrow to the node, and one back for a redirect. Nodes never forward
+//! requests, so no arrow connects two nodes.
 
 use yew::prelude::*;
 
@@ -12,52 +12,57 @@ use crate::{
     },
 };
 
-/// The box of the client: its left edge, its top, its width.
+/// The client's box: left, top and width.
 pub(super) type Client = (f64, f64, f64);
 
-/// The questions since the last press.
-pub(super) fn questions(s: ViewContext<'_>, talks: &[&CommandExchange], client: Client) -> Html {
+/// Draws the requests sent since the last button press.
+pub(super) fn questions(
+    s: ViewContext<'_>,
+    exchanges: &[&CommandExchange],
+    client: Client,
+) -> Html {
     let scene = &s.run.scene;
-    // Whoever has died since has nothing to say any more.
-    let asked = talks.iter().filter_map(|talk| Some((*talk, scene.node(talk.host)?)));
-    let asked: Vec<(&CommandExchange, &NodeGlyph)> = asked.filter(|(_, node)| node.up).collect();
+    // Skip requests to nodes that have since stopped.
+    let sent =
+        exchanges.iter().filter_map(|exchange| Some((*exchange, scene.node(exchange.host)?)));
+    let sent: Vec<(&CommandExchange, &NodeGlyph)> = sent.filter(|(_, node)| node.up).collect();
     let motion = s.page.lesson.motion.as_ref();
-    if asked.len() > ARROWS_MAX || motion.is_some_and(Motion::is_busy) {
-        return ways(s, &asked, client.1);
+    if sent.len() > ARROWS_MAX || motion.is_some_and(Motion::is_busy) {
+        return ways(s, &sent, client.1);
     }
-    // On the way each one comes when it has arrived.
-    let moves = motion.is_some();
-    let is_asking = |talk: &CommandExchange| talk.words.iter().any(|word| word == "ASKING");
-    let arrows = asked.iter().enumerate().map(|(n, (talk, node))| {
-        let here = |(_, other): &&(&CommandExchange, &NodeGlyph)| other.port == node.port;
+    // During playback, each request appears when it arrives and needs no extra delay.
+    let is_playing = motion.is_some();
+    let is_asking = |exchange: &CommandExchange| exchange.words.iter().any(|word| word == "ASKING");
+    let arrows = sent.iter().enumerate().map(|(n, (exchange, node))| {
+        let same_node = |(_, other): &&(&CommandExchange, &NodeGlyph)| other.port == node.port;
         let (rank, after) =
-            (asked[..n].iter().filter(here).count(), asked[n + 1..].iter().filter(here).count());
-        let once = asked.iter().filter(here).any(|(talk, _)| is_asking(talk));
+            (sent[..n].iter().filter(same_node).count(), sent[n + 1..].iter().filter(same_node).count());
+        let has_asking = sent.iter().filter(same_node).any(|(exchange, _)| is_asking(exchange));
         let ((x, y), (back_x, back_y)) = (rim(s, node, ASIDE), rim(s, node, -ASIDE));
-        let (left, top, wide) = client;
-        let foot = |x: f64| reader_client::door((left, wide), x);
-        let class = if once { "arrow thin once" } else { "arrow thin" };
-        let style = format!("animation-delay:{}ms", if moves { 0 } else { n * 600 });
+        let (left, top, width) = client;
+        let client_x = |x: f64| reader_client::door((left, width), x);
+        let class = if has_asking { "arrow thin once" } else { "arrow thin" };
+        let style = format!("animation-delay:{}ms", if is_playing { 0 } else { n * 600 });
         let arrows = html! {
             <g class="question" style={style.clone()}>
-                if rank == 0 { { arrow(class, (foot(x), top), (x, y)) } }
-                if talk.redirected().is_some() {
-                    { arrow("arrow", (back_x, back_y), (foot(back_x).min(foot(x) - 28.0), top)) }
+                if rank == 0 { { arrow(class, (client_x(x), top), (x, y)) } }
+                if exchange.redirected().is_some() {
+                    { arrow("arrow", (back_x, back_y), (client_x(back_x).min(client_x(x) - 28.0), top)) }
                 }
             </g>
         };
-        (arrows, html! { <g class="question" {style}>{ words(s, talk, node, client, (rank, after)) }</g> })
+        (arrows, html! { <g class="question" {style}>{ words(s, exchange, node, client, (rank, after)) }</g> })
     });
-    // Words lie above the arrows of others.
-    let (arrows, words): (Vec<Html>, Vec<Html>) = arrows.unzip();
-    html! { <>{ for arrows }{ for words }</> }
+    // Draw all labels above all arrows.
+    let (arrows, labels): (Vec<Html>, Vec<Html>) = arrows.unzip();
+    html! { <>{ for arrows }{ for labels }</> }
 }
 
-/// Below a server and what is written there, so far from its middle.
-fn rim(s: ViewContext<'_>, node: &NodeGlyph, aside: f64) -> (f64, f64) {
+/// Returns an arrow endpoint below a node and its label, `offset_x` from its center.
+fn rim(s: ViewContext<'_>, node: &NodeGlyph, offset_x: f64) -> (f64, f64) {
     let ((x, y), text) = (at(s, node), s.run.scene.frame.text);
     let has_line = s.run.details.values.iter().any(|(host, _)| *host == node.host);
-    (x + aside, y + marks::rim(s, node) + if has_line { text * 1.7 } else { 0.0 } + 8.0)
+    (x + offset_x, y + marks::rim(s, node) + if has_line { text * 1.7 } else { 0.0 } + 8.0)
 }
 
 fn arrow(class: &'static str, from: (f64, f64), to: (f64, f64)) -> Html {
@@ -74,66 +79,66 @@ fn arrow(class: &'static str, from: (f64, f64), to: (f64, f64)) -> Html {
     }
 }
 
-/// Question and answer stand beside the server that was asked, several below one another.
+/// Draws a request and its reply beside the node. Several requests to one node are stacked.
 fn words(
     s: ViewContext<'_>,
-    talk: &CommandExchange,
+    exchange: &CommandExchange,
     node: &NodeGlyph,
-    (left, top, wide): Client,
+    (left, top, width): Client,
     (before, after): (usize, usize),
 ) -> Html {
     let (x, y) = at(s, node);
     let size = s.run.scene.frame.text;
     let row = size * 1.05;
-    let rows = |talks: usize| f64::from(u32::try_from(talks).unwrap_or(0)) * row * 2.1;
-    // Beside the client, as far down as there is room.
+    let rows = |count: usize| f64::from(u32::try_from(count).unwrap_or(0)) * row * 2.1;
+    // The position beside the client, as low as fits.
     let side = (top + row).min(s.run.scene.frame.size.1 - rows(before + after + 1) + row * 0.6);
     let last = top - row * 1.75 - rows(after);
-    // Between two machines there is something else to see.
+    // The two-machine layout needs the space between the machines for other things.
     let is_high = rim(s, node, 0.0).1 < top - size * 7.0 && s.run.scene.apart.is_none();
     let (text_x, text_y, anchor) = if is_high {
         let beside = x + marks::rim(s, node) + size * 0.7;
         (beside, y - row * 0.2 + rows(before) - rows(before + after) / 2.0, "start")
     } else if x < left {
         (left - 16.0, side + rows(before), "end")
-    } else if x > left + wide {
-        (left + wide + 16.0, side + rows(before), "start")
+    } else if x > left + width {
+        (left + width + 16.0, side + rows(before), "start")
     } else if !s.page.settings.narrow
-        && talk.redirected().is_some()
+        && exchange.redirected().is_some()
         && x < s.run.scene.frame.centre.0
     {
-        // The way back lies at the left of the question, so do its words.
+        // The redirect arrow is to the left of the request arrow, so its label is too.
         (x - 30.0, last, "end")
     } else if s.run.scene.apart.is_some() && x > s.run.scene.frame.centre.0 {
-        // On a phone there is no room at the right of the right server.
+        // A phone has no room to the right of the rightmost node.
         (x - size * 0.5, last, "end")
     } else {
-        // What stands below the server keeps free.
+        // Keep clear of the node's own label.
         let has_line = s.run.details.values.iter().any(|(host, _)| *host == node.host);
         (x + size * if has_line || before + after > 0 { 2.75 } else { 1.5 }, last, "start")
     };
     let text_x = text_x.to_string();
     html! {
         <>
-            <text class="code" x={text_x.clone()} y={text_y.to_string()} text-anchor={anchor}>{ programs::line(s, talk) }</text>
-            if let Some(answer) = &talk.answer {
+            <text class="code" x={text_x.clone()} y={text_y.to_string()} text-anchor={anchor}>{ programs::line(s, exchange) }</text>
+            if let Some(answer) = &exchange.answer {
                 <text class="code new" x={text_x} y={(text_y + row).to_string()} text-anchor={anchor}>{ programs::short(s, answer, if s.page.staging.sparse { 18 } else { 38 }) }</text>
             }
         </>
     }
 }
 
-/// Many questions: one way to each server, with their number.
-fn ways(s: ViewContext<'_>, asked: &[(&CommandExchange, &NodeGlyph)], top: f64) -> Html {
+/// Summarizes many requests as one arrow per node, with a count.
+fn ways(s: ViewContext<'_>, sent: &[(&CommandExchange, &NodeGlyph)], top: f64) -> Html {
     let mut nodes: Vec<(&NodeGlyph, usize)> = Vec::new();
-    for (_, node) in asked {
+    for (_, node) in sent {
         match nodes.iter_mut().find(|(known, _)| known.port == node.port) {
             Some((_, count)) => *count += 1,
             None => nodes.push((node, 1)),
         }
     }
     let centre = s.run.scene.frame.centre.0;
-    let ways = nodes.iter().map(|(node, count)| {
+    let arrows = nodes.iter().map(|(node, count)| {
         let (x, y) = at(s, node);
         let (dx, dy) = (x - centre, y - top);
         let part = 1.0 - (node.place.r + 10.0) / dx.hypot(dy).max(1.0);
@@ -144,5 +149,5 @@ fn ways(s: ViewContext<'_>, asked: &[(&CommandExchange, &NodeGlyph)], top: f64) 
             </g>
         }
     });
-    html! { <>{ for ways }</> }
+    html! { <>{ for arrows }</> }
 }

@@ -1,4 +1,4 @@
-//! The slots: a table from 0 to 16383, not a ring; and needles for the keys that were typed.
+//! Draws the slot ruler, a bar from 0 to 16383 (not a hash ring), with markers for typed keys.
 
 use std::collections::BTreeMap;
 
@@ -16,19 +16,19 @@ use crate::{
     t,
 };
 
-/// Pieces of fewer slots are thinner than a line: they are drawn above their neighbours.
+/// Ranges with fewer slots are thinner than a line, so they are drawn on top of their neighbors.
 const NARROW: u32 = 60;
-/// Needles that find room beside each other.
+/// The most markers that fit side by side.
 const NEEDLES_MAX: usize = 3;
 
-/// The ruler with its marks.
+/// Draws the ruler and its markers.
 pub(super) fn ruler(s: ViewContext<'_>) -> Html {
     let staging = &s.page.staging;
-    let believers: Vec<u16> = staging.believers().collect();
-    if !believers.is_empty() {
+    let observers: Vec<u16> = staging.believers().collect();
+    if !observers.is_empty() {
         return html! {
             <g class={classes!("ruler", staging.tone(Highlight::Ruler))} role="group" aria-label={t!(s.words, "ruler")}>
-                { for (0_u32..).zip(believers).filter_map(|(at, port)| believed(s, at, port)) }
+                { for (0_u32..).zip(observers).filter_map(|(row, port)| believed(s, row, port)) }
             </g>
         };
     }
@@ -39,36 +39,37 @@ pub(super) fn ruler(s: ViewContext<'_>) -> Html {
             format!("M{:.1} {}v{length}", x + width * f64::from(n) / 16.0, y + height + 4.0)
         })
         .collect();
-    let owned = staging.shows(&Layer::Owners);
+    let shows_owners = staging.shows(&Layer::Owners);
     let (wide, narrow): (Vec<&Segment>, Vec<&Segment>) =
         s.run.scene.ruler.iter().partition(|segment| segment.len() >= NARROW);
     let text = y + height / 2.0;
     html! {
         <g class={classes!("ruler", staging.tone(Highlight::Ruler))} role="group" aria-label={t!(s.words, "ruler")}>
-            if owned {
+            if shows_owners {
                 { for wide.iter().chain(&narrow).map(|segment| piece(s, segment, s.run.scene.frame.ruler)) }
             } else {
                 <rect class="band nobody" x={x.to_string()} y={y.to_string()} width={width.to_string()} height={height.to_string()} rx="4" />
                 <text class="band-name nobody" x={(x + 12.0).to_string()} y={text.to_string()}>{ "0" }</text>
                 <text class="band-name nobody" x={(x + width - 12.0).to_string()} y={text.to_string()} text-anchor="end">{ "16383" }</text>
             }
-            // Where each piece says its slots, the scale would only lie under the words of the keys.
-            if !owned || !staging.shows(&Layer::Needle) { <path class="ticks" d={ticks} /> }
+            // Omit the scale when the ranges show their slot numbers: it would only clutter the key
+            // labels.
+            if !shows_owners || !staging.shows(&Layer::Needle) { <path class="ticks" d={ticks} /> }
             if staging.layers.is_none() { { for open_slots(s) } }
             if staging.shows(&Layer::Needle) || types_a_key(s) { { needles(s) } }
         </g>
     }
 }
 
-/// Slots on their way stand out, in the colours of both sides.
+/// Marks migrating slots in the colors of their source and target.
 fn open_slots(s: ViewContext<'_>) -> Vec<Html> {
     let picture = &s.run.picture;
     let (x, y, width, height) = s.run.scene.frame.ruler;
     let open = picture.here().filter_map(|host| Some((host, picture.view(host)?)));
-    let ways = open.flat_map(|(from, view)| {
+    let migrations = open.flat_map(|(from, view)| {
         view.migrating.iter().map(move |(slot, to)| (*slot, from, picture.ids.get(to).copied()))
     });
-    ways.take(NEEDLES_MAX)
+    migrations.take(NEEDLES_MAX)
         .map(|(slot, from, to)| {
             let at = x + on_ruler(u32::from(slot.get()), width);
             let half = |host: Option<_>, left: f64| {
@@ -84,21 +85,21 @@ fn open_slots(s: ViewContext<'_>) -> Vec<Html> {
         .collect()
 }
 
-/// The slots as one server believes them to be, in the nth row.
-fn believed(s: ViewContext<'_>, at: u32, port: u16) -> Option<Html> {
+/// Draws one node's view of the slot map in the given row.
+fn believed(s: ViewContext<'_>, row: u32, port: u16) -> Option<Html> {
     let page = s.page;
-    let believer =
+    let observer =
         s.run.picture.by_port(port).filter(|host| s.run.picture.view(*host).is_some())?;
     let (x, y, width, height) = s.run.scene.frame.ruler;
-    let (size, high) = (s.run.scene.frame.text, height * 0.72);
-    let top = (y - height * 0.3).max(1.0) + f64::from(at) * (high + 2.0);
-    // Whose belief it is stands before it.
-    let room = size * if page.staging.sparse { 3.0 } else { 7.6 };
-    let place = (x + room, top, width - room, high);
-    let slots = owners::segments(&s.run.picture, Some(believer));
+    let (size, row_height) = (s.run.scene.frame.text, height * 0.72);
+    let top = (y - height * 0.3).max(1.0) + f64::from(row) * (row_height + 2.0);
+    // Leave room on the left for the node's name.
+    let indent = size * if page.staging.sparse { 3.0 } else { 7.6 };
+    let place = (x + indent, top, width - indent, row_height);
+    let slots = owners::segments(&s.run.picture, Some(observer));
     Some(html! {
         <g class="believed" data-testid="believed" data-node={port.to_string()}>
-            <text class="small" x={x.to_string()} y={(top + high / 2.0 + size * 0.25).to_string()}>
+            <text class="small" x={x.to_string()} y={(top + row_height / 2.0 + size * 0.25).to_string()}>
                 if page.staging.sparse { { port } } else { { t!(s.words, "believes", port = port.to_string()) } }
             </text>
             { for slots.iter().map(|segment| piece(s, segment, place)) }
@@ -110,29 +111,32 @@ fn piece(s: ViewContext<'_>, segment: &Segment, place: (f64, f64, f64, f64)) -> 
     let (page, w) = (s.page, s.words);
     let (x, y, width, height) = place;
     let left = x + on_ruler(u32::from(segment.from), width);
-    // A hair of ground between two pieces; a single slot is still to be seen.
-    let wide = (on_ruler(segment.len(), width) - 2.0).max(5.0);
+    // Leave a thin gap between ranges, but keep a single slot visible.
+    let band_width = (on_ruler(segment.len(), width) - 2.0).max(5.0);
     let (from, to) = (segment.from.to_string(), segment.to.to_string());
     let owner = segment.owner;
     let port = owner.map_or_else(String::new, |owner| s.run.picture.port(owner).to_string());
     let served = owner.is_some_and(|owner| s.run.picture.is_up(owner));
-    let tells = page.route.shows_all() || page.staging.shows(&Layer::Lids);
-    let closed = tells && owner.and_then(|owner| s.run.scene.node(owner)).is_some_and(|n| n.lid);
+    let shows_refusal = page.route.shows_all() || page.staging.shows(&Layer::Lids);
+    let closed =
+        shows_refusal && owner.and_then(|owner| s.run.scene.node(owner)).is_some_and(|n| n.lid);
     let shard = letter(segment.shard);
-    let middle = left + wide / 2.0;
+    let middle = left + band_width / 2.0;
     let text = y + height / 2.0;
     let label = match owner {
-        // Where keys find their slot, the numbers of the slots matter.
-        Some(_) if !page.staging.sparse && wide > 220.0 && page.staging.shows(&Layer::Needle) => {
+        // Slot numbers matter when the lesson maps keys to slots.
+        Some(_)
+            if !page.staging.sparse && band_width > 220.0 && page.staging.shows(&Layer::Needle) =>
+        {
             format!("{shard}\u{2002}{port}\u{2002}\u{2002}{from}–{to}")
         }
-        // Beside the number of a claim there is room for the port alone.
-        Some(_) if (74.0..110.0).contains(&wide) && page.staging.shows(&Layer::Flags) => {
+        // Next to the epoch badge there is only room for the port.
+        Some(_) if (74.0..110.0).contains(&band_width) && page.staging.shows(&Layer::Flags) => {
             port.clone()
         }
-        Some(_) if wide > 74.0 => format!("{shard}\u{2002}{port}"),
-        Some(_) if wide > 16.0 => shard.clone(),
-        None if wide > 90.0 => t!(w, "uncovered"),
+        Some(_) if band_width > 74.0 => format!("{shard}\u{2002}{port}"),
+        Some(_) if band_width > 16.0 => shard.clone(),
+        None if band_width > 90.0 => t!(w, "uncovered"),
         Some(_) | None => String::new(),
     };
     let title = match owner {
@@ -151,23 +155,23 @@ fn piece(s: ViewContext<'_>, segment: &Segment, place: (f64, f64, f64, f64)) -> 
         }
         None => classes!("piece", "nobody"),
     };
-    // The texture lies beside the name, never behind it.
+    // Interrupt the texture line for the label.
     let gap = f64::from(u32::try_from(label.chars().count()).unwrap_or(0))
         * s.run.scene.frame.text
         * 0.24
         + 10.0;
-    let thread = (wide > 120.0 && owner.is_some()).then(|| {
+    let texture = (band_width > 120.0 && owner.is_some()).then(|| {
         let line = y + height / 2.0;
         format!(
             "M{:.1} {line}H{:.1}M{:.1} {line}H{:.1}",
             left + 8.0,
             middle - gap,
             middle + gap,
-            left + wide - 8.0
+            left + band_width - 8.0
         )
     });
-    // The number of the claim, pinned to its slots.
-    let flag = (owner.is_some() && page.staging.shows(&Layer::Flags) && wide > 74.0).then(|| {
+    // The badge with the range's config epoch.
+    let epoch_badge = (owner.is_some() && page.staging.shows(&Layer::Flags) && band_width > 74.0).then(|| {
         let (text, side) = (s.run.scene.frame.text, s.run.scene.frame.text * 1.5);
         html! {
             <g class="flag" data-testid="flag" data-epoch={segment.epoch.to_string()}>
@@ -183,7 +187,7 @@ fn piece(s: ViewContext<'_>, segment: &Segment, place: (f64, f64, f64, f64)) -> 
         })
     });
     html! {
-        // Pieces come and go while slots move: each keeps its own colour.
+        // Ranges appear and disappear during migration. The key keeps each one's color stable.
         <g
             key={format!("{from}-{port}")}
             {class}
@@ -196,10 +200,10 @@ fn piece(s: ViewContext<'_>, segment: &Segment, place: (f64, f64, f64, f64)) -> 
             {onclick}
         >
             <title>{ title }</title>
-            <rect class="band" x={left.to_string()} y={y.to_string()} width={wide.to_string()} height={height.to_string()} rx={if wide > 8.0 { "4" } else { "0" }} />
-            if let Some(d) = thread { <path class="band-thread" {d} /> }
+            <rect class="band" x={left.to_string()} y={y.to_string()} width={band_width.to_string()} height={height.to_string()} rx={if band_width > 8.0 { "4" } else { "0" }} />
+            if let Some(d) = texture { <path class="band-thread" {d} /> }
             <text class="band-name" x={middle.to_string()} y={text.to_string()} text-anchor="middle">{ label }</text>
-            { for flag }
+            { for epoch_badge }
         </g>
     }
 }
@@ -209,7 +213,7 @@ fn types_a_key(s: ViewContext<'_>) -> bool {
     matches!(s.page.route, Route::Lab { .. }) && s.page.console.needle().is_some()
 }
 
-/// Where the typed keys belong.
+/// Marks the slots of the typed keys.
 fn needles(s: ViewContext<'_>) -> Html {
     let layers = s.page.staging.layers.iter().flatten();
     let mut keys: Vec<String> = layers
@@ -218,8 +222,8 @@ fn needles(s: ViewContext<'_>) -> Html {
             _ => None,
         })
         .collect();
-    for talk in &s.run.details.talks {
-        for key in keys_of(&talk.words) {
+    for exchange in &s.run.details.talks {
+        for key in keys_of(&exchange.words) {
             if !keys.contains(&key) {
                 keys.push(key);
             }
@@ -229,54 +233,57 @@ fn needles(s: ViewContext<'_>) -> Html {
         keys = vec![typed.key.concat()];
     }
     let (x, y, width, height) = s.run.scene.frame.ruler;
-    // Keys of one slot share a needle: that they are together is what there is to see.
+    // Keys in the same slot share a marker, to show that they are stored together.
     let mut marks: BTreeMap<u16, Vec<String>> = BTreeMap::new();
     for key in keys {
         marks.entry(key_slot(key.as_bytes()).get()).or_default().push(key);
     }
-    // Of many the needles would be a comb.
+    // More markers would be unreadable.
     if marks.len() > NEEDLES_MAX {
         return Html::default();
     }
     let (sparse, size) = (s.page.staging.sparse, s.run.scene.frame.text);
     let marks = in_rows(s, leaning(s, marks, width), width);
-    let needles = (0_u32..).zip(marks).map(|(row, (turned, slot, keys))| {
+    let needles = (0_u32..).zip(marks).map(|(row, (is_left, slot, keys))| {
         let at = x + on_ruler(u32::from(slot), width);
         let end = y + height + size * 1.2 + f64::from(row) * size;
         let names = match keys.as_slice() {
             [_, .., last] if sparse => format!("…, {last}"),
             all => all.join("  "),
         };
-        let (text, anchor) = if turned { (at - 8.0, "end") } else { (at + 8.0, "start") };
+        let (text, anchor) = if is_left { (at - 8.0, "end") } else { (at + 8.0, "start") };
         let number =
             if sparse { slot.to_string() } else { t!(s.words, "slot", n = slot.to_string()) };
         let line = html! { <path class="needle" d={format!("M{at:.1} {}V{y}M{at:.1} {}V{end}", y - 9.0, y + height)} /> };
-        let words = html! {
+        let labels = html! {
             <g data-testid="needle" data-slot={slot.to_string()}>
                 <text class="code needle-name" x={text.to_string()} y={end.to_string()} text-anchor={anchor}>
                     { names }<tspan class="unit" dx="8">{ number }</tspan>
                 </text>
             </g>
         };
-        (line, words)
+        (line, labels)
     });
-    // Words lie above the lines of others.
-    let (lines, words): (Vec<Html>, Vec<Html>) = needles.unzip();
-    html! { <>{ for lines }{ for words }</> }
+    // Draw all labels above all lines.
+    let (lines, labels): (Vec<Html>, Vec<Html>) = needles.unzip();
+    html! { <>{ for lines }{ for labels }</> }
 }
 
-/// Whether the words stand left of their line; the slot; its keys.
+/// A key marker: whether its label is left of its line, its slot and its keys.
 type Mark = (bool, u16, Vec<String>);
 
-/// From above to below, so that the line of one crosses the words of another as rarely as can be.
+/// Orders markers from top to bottom, so that lines cross as few labels as possible.
 fn in_rows(s: ViewContext<'_>, mut marks: Vec<Mark>, width: f64) -> Vec<Mark> {
-    marks.sort_by_key(|(turned, slot, _)| (*turned, if *turned { *slot } else { 16_384 - *slot }));
-    let covers = |(turned, slot, keys): &Mark, other: &Mark| {
+    marks.sort_by_key(|(is_left, slot, _)| {
+        (*is_left, if *is_left { *slot } else { 16_384 - *slot })
+    });
+    let covers = |(is_left, slot, keys): &Mark, other: &Mark| {
         let (at, line) = (on_ruler(u32::from(*slot), width), on_ruler(u32::from(other.1), width));
         let wide = wide(s, keys);
-        if *turned { (at - wide..at).contains(&line) } else { (at..at + wide).contains(&line) }
+        if *is_left { (at - wide..at).contains(&line) } else { (at..at + wide).contains(&line) }
     };
-    // A line goes down to its own words, through those of the rows above: it goes before them if it can.
+    // A line passes through all rows above its label. Move a marker above a label that it crosses,
+    // if possible.
     for low in 1..marks.len() {
         let is_crossed = |high: &usize| {
             let between = &marks[*high..low];
@@ -290,22 +297,22 @@ fn in_rows(s: ViewContext<'_>, mut marks: Vec<Mark>, width: f64) -> Vec<Mark> {
     marks
 }
 
-/// How much room the words of a mark take.
+/// Estimates the width of a marker's label.
 fn wide(s: ViewContext<'_>, keys: &[String]) -> f64 {
     let (sparse, size) = (s.page.staging.sparse, s.run.scene.frame.text);
-    let said = if sparse { 1 } else { keys.len() };
-    let letters = keys.iter().take(said).map(|key| key.chars().count() + 2).sum::<usize>();
+    let shown = if sparse { 1 } else { keys.len() };
+    let letters = keys.iter().take(shown).map(|key| key.chars().count() + 2).sum::<usize>();
     let letters = letters + if sparse { 6 } else { 10 };
     f64::from(u32::try_from(letters).unwrap_or(0)) * size * 0.46
 }
 
-/// On which side of their lines words stand.
+/// Chooses the side of its line on which each label goes.
 fn leaning(s: ViewContext<'_>, marks: BTreeMap<u16, Vec<String>>, width: f64) -> Vec<Mark> {
     let sparse = s.page.staging.sparse;
-    let said = |keys: &[String]| wide(s, keys);
-    // Words stand on the side on which their owner has more room.
-    let is_turned = |slot: u16, keys: &[String]| {
-        let (wide, at) = (said(keys), on_ruler(u32::from(slot), width));
+    let width_of = |keys: &[String]| wide(s, keys);
+    // Prefer the side on which the owner's slot range has more room.
+    let goes_left = |slot: u16, keys: &[String]| {
+        let (wide, at) = (width_of(keys), on_ruler(u32::from(slot), width));
         if at < wide || at + wide > width {
             return at >= wide;
         }
@@ -315,27 +322,27 @@ fn leaning(s: ViewContext<'_>, marks: BTreeMap<u16, Vec<String>>, width: f64) ->
         if !alone {
             return slot - from > to - slot;
         }
-        // On a phone and on a wall a server stands close below the middle.
+        // On a phone or projector, there is a node just below the middle of the ruler.
         if sparse && !s.run.scene.nodes.is_empty() { slot < 8192 } else { slot > 8192 }
     };
     let mut marks: Vec<Mark> =
-        marks.into_iter().map(|(slot, keys)| (is_turned(slot, &keys), slot, keys)).collect();
-    // Two that lean towards each other would cross: the right one leans away, if it has room.
+        marks.into_iter().map(|(slot, keys)| (goes_left(slot, &keys), slot, keys)).collect();
+    // Two labels that face each other would overlap. Flip the right one if there is room.
     for right in 1..marks.len() {
-        let (slot, wide) = (marks[right].1, said(&marks[right].2));
+        let (slot, wide) = (marks[right].1, width_of(&marks[right].2));
         let at = on_ruler(u32::from(slot), width);
-        let meets = |(turned, left, keys): &Mark| {
+        let overlaps = |(is_left, left, keys): &Mark| {
             let left = on_ruler(u32::from(*left), width);
-            !turned && (left + said(keys) > at || at - wide < left)
+            !is_left && (left + width_of(keys) > at || at - wide < left)
         };
-        if marks[right].0 && at + wide <= width && marks[..right].iter().any(meets) {
+        if marks[right].0 && at + wide <= width && marks[..right].iter().any(overlaps) {
             marks[right].0 = false;
         }
     }
     marks
 }
 
-/// The keys of a command; the one that `CLUSTER KEYSLOT` asks about counts, too.
+/// Returns the keys of a command, including the argument of `CLUSTER KEYSLOT`.
 fn keys_of(words: &[String]) -> Vec<String> {
     let is =
         |at: usize, name: &str| words.get(at).is_some_and(|word| word.eq_ignore_ascii_case(name));

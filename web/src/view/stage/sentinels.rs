@@ -1,4 +1,5 @@
-//! What stands beside a cluster: the names of both systems, all keys in one place, and sentinels.
+//! Draws the Sentinel side of the Sentinel and Cluster comparison: headings, the unsharded keyspace
+//! and the sentinels.
 
 use slotscope_core::sim::Action;
 use slotscope_tutorial::{Highlight, Layer};
@@ -10,11 +11,11 @@ use crate::{
     t,
 };
 
-/// So much wider than high is an eye.
+/// Width-to-height ratio of a sentinel's eye shape.
 const WIDE: f64 = 2.0;
 
-/// Whether a server has the letter of its shard in it. Beside another system only where there is room; and
-/// whoever has all keys needs none.
+/// Whether a node shows its shard letter. In the comparison, only cluster nodes do, and only if the
+/// letter fits.
 pub(super) fn is_lettered(s: ViewContext<'_>, n: &NodeGlyph) -> bool {
     let scene = &s.run.scene;
     let host = s.run.picture.hosts.get(usize::from(n.host.0));
@@ -22,11 +23,11 @@ pub(super) fn is_lettered(s: ViewContext<'_>, n: &NodeGlyph) -> bool {
     scene.watched.is_none() || (has_room && host.is_some_and(|host| host.runs.is_node()))
 }
 
-/// The names of both halves, and where the keys of the left one are: a ruler of one piece.
+/// Draws both headings, and the Sentinel side's keyspace as a ruler with a single range.
 pub(super) fn half(s: ViewContext<'_>, half: &SentinelSide) -> Html {
     let (page, w) = (s.page, s.words);
     let cluster = s.run.scene.frame.ruler;
-    let (x, y, wide, high) = half.frame.ruler;
+    let (x, y, width, height) = half.frame.ruler;
     let name = |(x, y, ..): (f64, f64, f64, f64), text: String| {
         let y = y - half.frame.text * 0.5;
         html! { <text class="half-name" x={x.to_string()} y={y.to_string()}>{ text }</text> }
@@ -49,8 +50,8 @@ pub(super) fn half(s: ViewContext<'_>, half: &SentinelSide) -> Html {
             { name(cluster, t!(w, "half-cluster")) }
             if page.staging.shows(&Layer::Owners) {
                 <g {class} data-testid="all-keys" data-owner={port.clone()} data-served={served.to_string()}>
-                    <rect class="band" x={x.to_string()} y={y.to_string()} width={wide.to_string()} height={high.to_string()} rx="4" />
-                    <text class="band-name" x={(x + wide / 2.0).to_string()} y={(y + high / 2.0).to_string()} text-anchor="middle">
+                    <rect class="band" x={x.to_string()} y={y.to_string()} width={width.to_string()} height={height.to_string()} rx="4" />
+                    <text class="band-name" x={(x + width / 2.0).to_string()} y={(y + height / 2.0).to_string()} text-anchor="middle">
                         { t!(w, "all-keys", port = port) }
                     </text>
                 </g>
@@ -60,36 +61,38 @@ pub(super) fn half(s: ViewContext<'_>, half: &SentinelSide) -> Html {
     }
 }
 
-/// From an application to the sentinel that it asks for its master: of those that it knows, the first one
-/// that runs.
+/// Draws a line from an application to the sentinel that it asks for the master's address: the
+/// first running one in its list.
 fn question(s: ViewContext<'_>, half: &SentinelSide, app: u16) -> Option<Html> {
     let (world, scene) = (s.run.sim.world(), &s.run.scene);
-    let later = usize::from(app).checked_sub(world.plan().clients.len())?;
+    let added_index = usize::from(app).checked_sub(world.plan().clients.len())?;
     let mut apps = world.journal().iter().filter_map(|entry| match &entry.action {
-        Action::PlainApp(_, knows) => Some(knows.as_slice()),
+        Action::PlainApp(_, seeds) => Some(seeds.as_slice()),
         Action::App(_) => Some(&[][..]),
         _ => None,
     });
-    let known = apps.nth(later)?.iter().filter_map(|host| scene.node(*host));
-    let asked = known.into_iter().find(|node| node.role == Role::Watcher && node.up)?;
+    let known = apps.nth(added_index)?.iter().filter_map(|host| scene.node(*host));
+    let sentinel = known.into_iter().find(|node| node.role == Role::Watcher && node.up)?;
     let (_, x, _) = scene.programs.iter().find(|(of, ..)| *of == app)?;
-    let d = format!("M{x} {}L{:.1} {:.1}", half.frame.foot.0, asked.place.x, asked.place.y);
+    let d = format!("M{x} {}L{:.1} {:.1}", half.frame.foot.0, sentinel.place.x, sentinel.place.y);
     Some(html! { <path class="wire asks" {d} /> })
 }
 
-/// A sentinel watches and keeps nothing: an open eye.
+/// Draws a sentinel as an empty eye, because it monitors and stores no data.
 pub(super) fn eye(n: &NodeGlyph) -> Html {
     html! { <path class="body" d={lids(n.place.r)} /> }
 }
 
-/// What the words speak of is ringed; an eye by lids of its own.
+/// Draws a sentinel's eye-shaped highlight ring.
 pub(super) fn ring(n: &NodeGlyph) -> Html {
     html! { <path class="ring" d={lids(n.place.r * 1.3)} /> }
 }
 
-/// The outline of an eye, so high above and below its middle.
-fn lids(high: f64) -> String {
-    // A curve reaches half as far as the point that pulls it.
-    let (wide, pull) = (high * WIDE, high * 2.0);
-    format!("M-{wide:.1} 0Q0 -{pull:.1} {wide:.1} 0Q0 {pull:.1} -{wide:.1} 0Z")
+/// Returns the SVG path of an eye shape.
+fn lids(half_height: f64) -> String {
+    // A quadratic curve peaks halfway to its control point.
+    let (half_width, control_y) = (half_height * WIDE, half_height * 2.0);
+    format!(
+        "M-{half_width:.1} 0Q0 -{control_y:.1} {half_width:.1} 0Q0 {control_y:.1} -{half_width:.1} 0Z"
+    )
 }

@@ -1,4 +1,4 @@
-//! Two machines, and the wire between them: where a write can be when its server dies.
+//! Draws two machines, to show where a write can be when its server dies.
 
 use slotscope_tutorial::Layer;
 use yew::prelude::*;
@@ -9,7 +9,7 @@ use crate::{
     t,
 };
 
-/// Both machines, each with its process and its operating system, as far as the lesson shows them.
+/// Draws both machines with their processes and operating systems, if the lesson shows them.
 pub(super) fn machines(s: ViewContext<'_>, pair: &TwoMachines) -> Html {
     html! {
         if pair.has_machines && s.page.staging.shows(&Layer::Machines) {
@@ -22,9 +22,9 @@ fn machine(s: ViewContext<'_>, machine: &Machine) -> Html {
     let (scene, w) = (&s.run.scene, s.words);
     let Some(node) = scene.node(machine.host) else { return Html::default() };
     let port = node.port.to_string();
-    // Without power nothing leaves the machine any more.
-    let dark = !node.up && scene.cuts.iter().any(|(from, _)| *from == machine.host);
-    let name = match (node.up, dark) {
+    // A power failure shows as a stopped process with a cut outbound link.
+    let is_powered_off = !node.up && scene.cuts.iter().any(|(from, _)| *from == machine.host);
+    let name = match (node.up, is_powered_off) {
         (true, _) => t!(w, "machine-of", port = port),
         (false, true) => t!(w, "machine-off"),
         (false, false) => t!(w, "machine-on"),
@@ -33,26 +33,26 @@ fn machine(s: ViewContext<'_>, machine: &Machine) -> Html {
     let system = t!(w, "operating-system");
     let (size, sparse) = (scene.frame.text, s.page.staging.sparse);
     let row = size * if sparse { 0.85 } else { 1.0 };
-    let ((x, y, wide, high), (in_x, in_y, in_wide, in_high)) = (machine.edge, machine.system);
-    // Two words stand below one another where one line has no room for them.
+    let ((x, y, width, height), (os_x, os_y, os_width, os_height)) = (machine.edge, machine.system);
+    // On a small stage, put each word on its own line.
     let parts: Vec<&str> = if sparse { system.split(' ').collect() } else { vec![&system] };
-    let over = node.place.y - node.place.r - 10.0;
-    let first = over - row * f64::from(u32::try_from(parts.len() - 1).unwrap_or(0));
+    let label_y = node.place.y - node.place.r - 10.0;
+    let first = label_y - row * f64::from(u32::try_from(parts.len() - 1).unwrap_or(0));
     let lines = (0_u32..).zip(parts).map(|(at, part)| {
-        html! { <text class="small" x={(in_x + in_wide / 2.0).to_string()} y={(first + row * f64::from(at)).to_string()} text-anchor="middle">{ part }</text> }
+        html! { <text class="small" x={(os_x + os_width / 2.0).to_string()} y={(first + row * f64::from(at)).to_string()} text-anchor="middle">{ part }</text> }
     });
-    let place = |x: f64, y: f64, wide: f64, high: f64| {
-        (x.to_string(), y.to_string(), wide.to_string(), high.to_string())
+    let place = |x: f64, y: f64, width: f64, height: f64| {
+        (x.to_string(), y.to_string(), width.to_string(), height.to_string())
     };
-    let (x1, y1, w1, h1) = place(x, y, wide, high);
-    let (x2, y2, w2, h2) = place(in_x, in_y, in_wide, in_high);
+    let (x1, y1, w1, h1) = place(x, y, width, height);
+    let (x2, y2, w2, h2) = place(os_x, os_y, os_width, os_height);
     html! {
-        <g class={if dark { "machine dark" } else { "machine" }} data-testid="machine" data-node={node.port.to_string()} data-power={(!dark).to_string()}>
+        <g class={if is_powered_off { "machine dark" } else { "machine" }} data-testid="machine" data-node={node.port.to_string()} data-power={(!is_powered_off).to_string()}>
             <rect x={x1} y={y1} width={w1} height={h1} rx="12" />
-            <text class="name" x={(x + wide / 2.0).to_string()} y={(y - 10.0).to_string()} text-anchor="middle">{ name }</text>
+            <text class="name" x={(x + width / 2.0).to_string()} y={(y - 10.0).to_string()} text-anchor="middle">{ name }</text>
             <rect class="system" x={x2} y={y2} width={w2} height={h2} rx="8" />
             { for lines }
-            <text class="small" x={node.place.x.to_string()} y={over.to_string()} text-anchor="middle">{ process }</text>
+            <text class="small" x={node.place.x.to_string()} y={label_y.to_string()} text-anchor="middle">{ process }</text>
         </g>
     }
 }
