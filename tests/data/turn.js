@@ -1,6 +1,6 @@
-// One turn of a reader, inside the page: a sweep has hundreds, and each question through the driver costs
-// more than the turn itself. Looks at the stop with `look`, presses what leads on, and waits for the next one.
-// Answers with what cannot be read, and whether this was the last stop.
+// Checks the layout of one lesson step with `look`, advances, and waits for the next step. Runs inside the
+// page because a sweep has hundreds of steps, and a driver round trip takes longer than a step.
+// Returns the layout problems and whether this was the last step.
 const [turn, answer] = arguments;
 const all = (name, more = '') => [...document.querySelectorAll(`[data-testid=${name}]${more}`)];
 const lesson = () => all('lesson')[0];
@@ -13,18 +13,18 @@ const press = async (button, isDone = () => true) => {
 };
 
 (async () => {
-  const [before, words] = [place(), lesson().innerText];
-  const found = look().map((what) => `${before}: ${what}`);
+  const [before, text] = [place(), lesson().innerText];
+  const found = look().map((problem) => `${before}: ${problem}`);
   if (all('lesson-door').length > 0) return { found, isLast: true };
   const answers = all('lesson-answer');
   if (answers.length > 0) {
-    // Where facts are sorted, only the words change from one to the next.
-    await press(answers[turn % answers.length], () => lesson().innerText !== words);
+    // In a sorting question, only the text changes between items.
+    await press(answers[turn % answers.length], () => lesson().innerText !== text);
     return { found };
   }
-  // Two rows of picks are for two different things.
-  for (const deed of [0, 1]) {
-    const pick = all('lesson-pick', `[data-deed="${deed}"]`)[deed];
+  // Pick a different option in each row.
+  for (const action of [0, 1]) {
+    const pick = all('lesson-pick', `[data-deed="${action}"]`)[action];
     if (pick && place() === before) await press(pick);
   }
   if (place() === before) await press(all('lesson-main').pop(), () => place() !== before);

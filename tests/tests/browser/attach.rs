@@ -1,4 +1,5 @@
-//! The page follows a live `redis-server` cluster through a failover and the old master's return.
+//! Tests the page attached to a live `redis-server` cluster, comparing it with `CLUSTER NODES`
+//! through a failover and a rejoin.
 
 use std::time::Duration;
 
@@ -14,10 +15,10 @@ use super::{Lab, open};
 
 const STORY: Duration = Duration::from_secs(30);
 
-/// Waits until the stage matches a node's view of roles, masters, slots and epochs.
+/// Waits until the stage matches the roles, slots and epochs that a running node reports.
 async fn shows(page: &Page, cluster: &mut Cluster) {
-    let witness = cluster.running().next().unwrap();
-    for line in nodes(witness) {
+    let observer = cluster.running().next().unwrap();
+    for line in nodes(observer) {
         let port = line.port.to_string();
         let role = match (line.is("master"), line.slots.is_empty()) {
             (true, false) => "master",
@@ -30,13 +31,13 @@ async fn shows(page: &Page, cluster: &mut Cluster) {
         for slots in line.slots.iter().filter(|_| !line.is("fail")) {
             let (from, to) = slots.split_once('-').unwrap();
             let epoch = line.epoch.to_string();
-            let piece = [
+            let segment = [
                 ("data-from", from),
                 ("data-to", to),
                 ("data-owner", port.as_str()),
                 ("data-epoch", epoch.as_str()),
             ];
-            page.await_within(&with("segment", &piece), STORY).await;
+            page.await_within(&with("segment", &segment), STORY).await;
         }
     }
 }
@@ -44,44 +45,44 @@ async fn shows(page: &Page, cluster: &mut Cluster) {
 #[test]
 fn a_live_cluster_is_followed_through_a_failover() {
     let (mut cluster, _) = Cluster::create(ServerKind::Redis, 1000);
-    let dies = cluster.servers[0].port;
+    let victim = cluster.servers[0].port;
     let port = ports::free();
     let mut attached = Attached::with(cluster.servers[1].port, port, &[]);
-    let (witness, name) = (cluster.servers[1].port, dies.to_string());
+    let (observer, name) = (cluster.servers[1].port, victim.to_string());
     let url = format!("http://127.0.0.1:{port}/?lang=en&motion=reduced#/attach");
     browser::drive("attach", &DESK, |page| async move {
-        let there = |what: &str| with("live-news", &[("data-what", what), ("data-node", &name)]);
+        let event = |what: &str| with("live-news", &[("data-what", what), ("data-node", &name)]);
         open(&page, &url, "en").await;
         page.await_there(&with("attach", &[("data-state", "here")])).await;
         shows(&page, &mut cluster).await;
         page.await_within(&with("cluster-state", &[("data-state", "up")]), STORY).await;
         page.keep_picture("attach-whole").await;
 
-        cluster.at(dies).kill();
-        page.await_within(&there("silent"), STORY).await;
-        page.await_within(&there("failed"), STORY).await;
+        cluster.at(victim).kill();
+        page.await_within(&event("silent"), STORY).await;
+        page.await_within(&event("failed"), STORY).await;
         page.await_within(&with("live-news", &[("data-what", "took")]), STORY).await;
         shows(&page, &mut cluster).await;
         page.await_within(&with("cluster-state", &[("data-state", "degraded")]), STORY).await;
         page.keep_picture("attach-failover").await;
-        // The node's last report is still shown, marked as stale.
+        // The card shows the dead node's last reply, marked as stale.
         page.click(&with("node", &[("data-node", &name)])).await;
         page.await_there(&with("live-card", &[("data-answers", "false")])).await;
         page.keep_picture("attach-card").await;
 
-        cluster.at(dies).restart();
+        cluster.at(victim).restart();
         page.await_within(&with("live-card", &[("data-answers", "true")]), STORY).await;
         shows(&page, &mut cluster).await;
         page.key("Escape").await;
-        page.await_there(&there("follows")).await;
+        page.await_there(&event("follows")).await;
 
-        // Without `slotscope attach`, the last state stays and is marked as such.
+        // When the attach process exits, the page keeps the last state and marks it as stale.
         attached.process.kill();
         page.await_there(&with("attach", &[("data-state", "lost")])).await;
         page.keep_picture("attach-lost").await;
-        let _attached = Attached::with(witness, port, &[]);
+        let _attached = Attached::with(observer, port, &[]);
         page.await_there(&with("attach", &[("data-state", "here")])).await;
-        // The Lab gets a simulated copy of the cluster.
+        // Copy the cluster into the lab.
         page.click(&id("attach-copy")).await;
         page.await_there(&with("app", &[("data-route", "lab"), ("data-covered", "16384")])).await;
         page.await_there(&with("node", &[("data-node", &name), ("data-role", "replica")])).await;
@@ -89,7 +90,7 @@ fn a_live_cluster_is_followed_through_a_failover() {
 }
 
 #[test]
-fn without_a_cluster_the_command_is_there() {
+fn shows_the_attach_command_without_a_cluster() {
     let lab = Lab::start();
     let url = lab.url("zh", "attach");
     browser::drive("attach-none", &DESK, |page| async move {

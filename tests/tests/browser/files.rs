@@ -1,4 +1,4 @@
-//! Exported files open in other programs, and show what happened.
+//! Tests that exported files are self-contained and describe the run.
 
 use std::{fs, process::Command};
 
@@ -15,7 +15,7 @@ use super::{
     open,
 };
 
-/// Checks that an SVG is well-formed and has no external references.
+/// Checks that an SVG is well-formed, has no external references and names every node.
 async fn check_drawing(page: &Page, svg: &str) {
     let read = "const read = new DOMParser().parseFromString(arguments[0], 'image/svg+xml');
         const wrong = read.querySelector('parsererror');
@@ -34,7 +34,7 @@ async fn check_drawing(page: &Page, svg: &str) {
     }
 }
 
-/// The files of an archive in which nothing is compressed.
+/// Extracts the files of an uncompressed ZIP archive.
 fn unpacked(mut archive: &[u8]) -> Vec<(String, Vec<u8>)> {
     let mut files = Vec::new();
     while let Some(rest) = archive.strip_prefix(b"PK\x03\x04") {
@@ -50,7 +50,7 @@ fn unpacked(mut archive: &[u8]) -> Vec<(String, Vec<u8>)> {
     files
 }
 
-/// `slotscope explain` knows every line.
+/// Checks that `slotscope explain` recognizes every exported log line.
 fn check_logs(archive: &[u8]) {
     let files = unpacked(archive);
     let names: Vec<&str> = files.iter().map(|(name, _)| name.as_str()).collect();
@@ -63,9 +63,9 @@ fn check_logs(archive: &[u8]) {
         fs::write(&path, log).unwrap();
         explain.arg(path);
     }
-    let said = String::from_utf8(explain.output().unwrap().stdout).unwrap();
-    assert!(said.contains(", 0 lines without an explanation."), "{said}");
-    assert!(said.contains("Failover election won"), "{said}");
+    let output = String::from_utf8(explain.output().unwrap().stdout).unwrap();
+    assert!(output.contains(", 0 lines without an explanation."), "{output}");
+    assert!(output.contains("Failover election won"), "{output}");
 }
 
 #[test]
@@ -77,7 +77,7 @@ fn a_failover_is_exported_as_picture_diagram_and_logs() {
         act(&page, "7002", "action-kill").await;
         page.select(&id("speed"), "10").await;
         set_playing(&page, true).await;
-        // Polling can miss a short-lived state.
+        // Wait for a lasting state, because polling can miss a transient one.
         let winner = with("node", &[("data-node", "7005"), ("data-role", "master")]);
         page.await_within(&winner, STORY).await;
         page.await_within(&with("app", &[("data-covered", ALL_SLOTS)]), STORY).await;
@@ -89,11 +89,11 @@ fn a_failover_is_exported_as_picture_diagram_and_logs() {
         page.click(&id("save-picture")).await;
         let picture = String::from_utf8(page.saved("cluster.svg").await).unwrap();
         check_drawing(&page, &picture).await;
-        // The export is light although the page is dark.
+        // The export uses the light theme even when the page is dark.
         assert!(!picture.contains("rgb(16, 20, 29)"), "{picture}");
         page.await_there(&with("app", &[("data-theme", "dark")])).await;
-        let worn = "return document.documentElement.dataset.theme";
-        assert_eq!(page.run(worn, vec![]).await, json!("dark"));
+        let read_theme = "return document.documentElement.dataset.theme";
+        assert_eq!(page.run(read_theme, vec![]).await, json!("dark"));
 
         page.click(&id("save-diagram")).await;
         let diagram = String::from_utf8(page.saved("messages.svg").await).unwrap();

@@ -1,4 +1,4 @@
-//! A failover in the Lab is visible, and replays identically.
+//! Tests that the lab shows a failover and replays it deterministically.
 
 use std::time::Duration;
 
@@ -7,13 +7,13 @@ use slotscope_tests::browser::{self, DESK, Page, id, with};
 
 use super::{Lab, is_han, open};
 
-/// Enough for twenty simulated seconds on a busy machine without a GPU.
+/// Long enough for a twenty-second scenario on a busy machine with software rendering.
 pub(crate) const STORY: Duration = Duration::from_secs(120);
 pub(crate) const ALL_SLOTS: &str = "16384";
 /// First slot of the third master.
 const THIRD: &str = "10923";
 
-/// Notes every value that the attributes below ever had, under `window.seen`.
+/// Records every value of the listed attributes in `window.seen`.
 const OBSERVER: &str = "
     const names = ['data-votes', 'data-closed'];
     window.seen = {};
@@ -38,7 +38,7 @@ const OBSERVER: &str = "
       }
     }).observe(document.body, { subtree: true, childList: true, attributes: true });";
 
-/// Waits until the observer has noted this.
+/// Waits until the mutation observer has recorded this attribute value.
 async fn await_seen(page: &Page, testid: &str, node: &str, name: &str, value: &str) {
     let key = format!("{testid} {node} {name} {value}");
     page.poll_within(&format!("seen {key}"), STORY, async || {
@@ -48,7 +48,7 @@ async fn await_seen(page: &Page, testid: &str, node: &str, name: &str, value: &s
     .await;
 }
 
-/// Seeks with the timeline's slider.
+/// Seeks to a simulated time by moving the slider.
 pub(crate) async fn set_time(page: &Page, ms: u64) {
     let script = "const slider = document.querySelector(arguments[0]);
         slider.value = arguments[1];
@@ -66,7 +66,7 @@ async fn time_us(page: &Page) -> Option<u64> {
     page.number(&id("app"), "data-time-us").await
 }
 
-/// The digest of the run, which matches the shown time once playback is paused.
+/// Returns the run's digest once it is stable. The simulation must be paused.
 pub(crate) async fn digest(page: &Page) -> String {
     let read = async || {
         let at = time_us(page).await;
@@ -96,7 +96,7 @@ async fn counter(page: &Page, name: &str) -> u64 {
 /// Selects a node and presses one of the buttons for it.
 pub(crate) async fn act(page: &Page, node: &str, action: &str) {
     let selected = with("node", &[("data-node", node), ("data-selected", "true")]);
-    // A click on a selected node would deselect it.
+    // Clicking a selected node would deselect it.
     if page.count(&selected).await == 0 {
         page.click(&with("node", &[("data-node", node)])).await;
     }
@@ -165,7 +165,7 @@ async fn story(page: Page, url: String, lang: &'static str) {
     page.keep_picture(&format!("story-{lang}")).await;
 }
 
-/// Seeks to before the kill, and checks that the replay is identical.
+/// Rewinds to before the kill, replays, and checks that the digest is the same.
 async fn again(page: &Page) {
     set_playing(page, false).await;
     let end_ms = time_us(page).await.unwrap() / 1000;
@@ -198,20 +198,20 @@ async fn again(page: &Page) {
 }
 
 #[test]
-fn the_story_in_english() {
+fn failover_and_replay_in_english() {
     let lab = Lab::start();
     let url = lab.url("en", "lab");
     browser::drive("story-en", &DESK, |page| story(page, url, "en"));
 }
 
 #[test]
-fn the_story_in_chinese() {
+fn failover_and_replay_in_chinese() {
     let lab = Lab::start();
     let url = lab.url("zh", "lab");
     browser::drive("story-zh", &DESK, |page| story(page, url, "zh"));
 }
 
-/// Changing the language keeps the run.
+/// Switching the language leaves the run unchanged.
 #[test]
 fn the_language_changes_in_place() {
     let lab = Lab::start();
@@ -231,7 +231,7 @@ fn the_language_changes_in_place() {
     });
 }
 
-/// A damaged link gives a notice, and the page still works.
+/// A damaged share link shows a notice, and the page still works.
 #[test]
 fn a_damaged_link_is_reported() {
     let lab = Lab::start();

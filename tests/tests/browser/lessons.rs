@@ -1,4 +1,4 @@
-//! Playing lessons by clicking, and their stored progress.
+//! Tests clicking through lessons and restoring saved progress.
 
 use serde_json::json;
 use slotscope_tests::{
@@ -12,19 +12,20 @@ use super::{Lab, open};
 /// More presses than any lesson needs.
 const PRESSES_MAX: usize = 80;
 
-/// The current screen, and whether it shows text, a question or an answer.
+/// Returns the current screen's ID and phase (`data-face`).
 pub async fn place(page: &Page) -> (String, String) {
     let read = async |name: &str| page.attr(&id("lesson"), name).await.unwrap_or_default();
     (read("data-screen").await, read("data-face").await)
 }
 
-/// Waits until the animation has ended and the text is shown.
+/// Waits until playback has stopped and the lesson text is shown.
 pub async fn await_words(page: &Page) {
     page.await_there(&with("lesson", &[("data-moving", "false")])).await;
 }
 
-/// Presses an answer, an action button or Next. Returns false at the end of the lesson.
-pub async fn go_on(page: &Page, turn: usize) -> bool {
+/// Advances one step by answering, doing the required action or continuing. Returns false on the
+/// last screen.
+pub async fn go_on(page: &Page, step: usize) -> bool {
     await_words(page).await;
     if page.count(&id("lesson-door")).await > 0 {
         return false;
@@ -32,30 +33,31 @@ pub async fn go_on(page: &Page, turn: usize) -> bool {
     let before = place(page).await;
     let answers = page.count(&id("lesson-answer")).await;
     if answers > 0 {
-        // Vary the answer.
-        let answer = (turn % answers).to_string();
-        // In a sorting exercise, only the text changes between items.
-        let words = page.text(&id("lesson")).await;
+        // Vary the answer from step to step.
+        let answer = (step % answers).to_string();
+        // In a sorting question, only the text changes between items.
+        let previous_text = page.text(&id("lesson")).await;
         page.click(&with("lesson-answer", &[("data-value", &answer)])).await;
         page.poll("an outcome", async || {
-            let is_new = place(page).await != before || page.text(&id("lesson")).await != words;
+            let is_new =
+                place(page).await != before || page.text(&id("lesson")).await != previous_text;
             is_new.then_some(())
         })
         .await;
         return true;
     }
-    // A screen with picks stays until every button was used.
-    for deed in ["0", "1"] {
-        let picks = with("lesson-pick", &[("data-deed", deed)]);
+    // A screen with choices does not advance until each of its actions has been used.
+    for action in ["0", "1"] {
+        let picks = with("lesson-pick", &[("data-deed", action)]);
         if page.count(&picks).await > 0 && place(page).await == before {
-            // Two rows of picks are for two different things.
+            // Pick a different option in each row.
             let press = "document.querySelectorAll(arguments[0])[Number(arguments[1])].click()";
-            page.run(press, vec![json!(picks), json!(deed)]).await;
+            page.run(press, vec![json!(picks), json!(action)]).await;
             await_words(page).await;
         }
     }
     if place(page).await == before {
-        // The last button continues. If it stayed disabled, the lesson would be stuck.
+        // The last button continues. If it stayed disabled, the reader would be stuck.
         let script = "const all = [...document.querySelectorAll(arguments[0])];
             all[all.length - 1].click();";
         page.run(script, vec![json!(id("lesson-main"))]).await;
@@ -68,16 +70,16 @@ pub async fn go_on(page: &Page, turn: usize) -> bool {
     true
 }
 
-/// Plays a whole lesson, and returns its screens in order.
+/// Plays a lesson to the end and returns the IDs of the visited screens, in order.
 async fn play(page: &Page) -> Vec<String> {
     let mut screens = Vec::new();
-    for turn in 0..PRESSES_MAX {
+    for step in 0..PRESSES_MAX {
         await_words(page).await;
         let (screen, _) = place(page).await;
         if screens.last() != Some(&screen) {
             screens.push(screen);
         }
-        if !go_on(page, turn).await {
+        if !go_on(page, step).await {
             assert_eq!(page.count(&id("panic-card")).await, 0);
             return screens;
         }
@@ -85,7 +87,7 @@ async fn play(page: &Page) -> Vec<String> {
     panic!("the lesson does not end: {screens:?}");
 }
 
-/// With animations, as most readers see it.
+/// Runs with animations on, as most readers do.
 #[test]
 fn lesson_9_is_played_by_clicking() {
     let lab = Lab::start();
@@ -93,7 +95,7 @@ fn lesson_9_is_played_by_clicking() {
     browser::drive("lesson-09", &DESK, |page| async move {
         open(&page, &url, "en").await;
         await_words(&page).await;
-        // Nothing moves on before it was read.
+        // Simulated time does not advance until the reader continues.
         let time = page.attr(&id("app"), "data-time-us").await;
         tokio::time::sleep(std::time::Duration::from_secs(3)).await;
         assert_eq!(page.attr(&id("app"), "data-time-us").await, time);
@@ -106,7 +108,7 @@ fn lesson_9_is_played_by_clicking() {
 }
 
 #[test]
-fn lessons_1_and_5_are_played_by_clicking_and_the_map_knows() {
+fn completing_lessons_1_and_5_updates_the_map() {
     let lab = Lab::start();
     let (first, fifth) = (lab.url("zh", "learn/01"), lab.url("zh", "learn/05"));
     browser::drive("lesson-05", &DESK, |page| async move {
@@ -124,19 +126,19 @@ fn lessons_1_and_5_are_played_by_clicking_and_the_map_knows() {
     });
 }
 
-/// The position survives the Lab, a change of language and a reload.
+/// Progress survives a visit to the lab, a language switch and a reload.
 #[test]
-fn a_reader_finds_their_place_again() {
+fn progress_is_restored() {
     let lab = Lab::start();
     let url = lab.url("en", "learn/09");
     browser::drive("progress", &DESK, |page| async move {
         open(&page, &url, "en").await;
-        for turn in 0..7 {
-            assert!(go_on(&page, turn).await);
+        for step in 0..7 {
+            assert!(go_on(&page, step).await);
         }
         await_words(&page).await;
         let (before, ticks) = (place(&page).await, page.attr(&id("lesson"), "data-ticks").await);
-        let is_there = async |lang: &str| {
+        let assert_restored = async |lang: &str| {
             page.await_there(&with("app", &[("data-lang", lang)])).await;
             page.await_there(&with("lesson", &[("data-screen", &before.0)])).await;
             assert_eq!(page.attr(&id("lesson"), "data-ticks").await, ticks);
@@ -145,33 +147,33 @@ fn a_reader_finds_their_place_again() {
         page.click(&id("to-lab")).await;
         page.await_there(&with("app", &[("data-route", "lab")])).await;
         page.run("history.back()", vec![]).await;
-        is_there("en").await;
+        assert_restored("en").await;
         page.click(&id("lang-zh")).await;
-        is_there("zh").await;
+        assert_restored("zh").await;
         page.poll("the place is kept", async || {
-            let kept = "return localStorage.getItem('slotscope-lesson-09')";
-            page.run(kept, vec![]).await.as_str().map(|_| ())
+            let stored = "return localStorage.getItem('slotscope-lesson-09')";
+            page.run(stored, vec![]).await.as_str().map(|_| ())
         })
         .await;
         page.reload().await;
-        is_there("en").await;
-        // Starting over is a button.
+        assert_restored("en").await;
+        // The menu can reset the lesson.
         page.click(&id("menu")).await;
         page.click(&id("start-over")).await;
         page.await_there(&with("lesson", &[("data-screen", "spares")])).await;
     });
 }
 
-/// Progress from the first release resumes at the same topic.
+/// Progress saved by the first release opens the equivalent screen.
 #[test]
-fn a_reader_of_the_first_release_finds_their_place() {
+fn progress_from_the_first_release_is_restored() {
     let lab = Lab::start();
-    let kept = std::fs::read_to_string(paths::root().join("tests/data/kept.txt")).unwrap();
-    // A lesson knows which screen replaces a released one.
+    let stored = std::fs::read_to_string(paths::root().join("tests/data/kept.txt")).unwrap();
+    // Lessons map old screen IDs to the screens that replaced them.
     let all = load_dir(&paths::root().join("tutorial/lessons")).unwrap();
     let url = lab.url("en", "learn");
     browser::drive("kept", &DESK, |page| async move {
-        for row in kept
+        for row in stored
             .lines()
             .filter(|row| ["02 ", "05 ", "09 ", "12 ", "17 "].iter().any(|id| row.starts_with(id)))
         {
@@ -179,21 +181,25 @@ fn a_reader_of_the_first_release_finds_their_place() {
                 panic!("{row}")
             };
             let (_, lesson) = all.iter().find(|(_, lesson)| lesson.id == number).unwrap();
-            let there = &lesson.screens[lesson.place(screen).unwrap()].id;
+            let expected = &lesson.screens[lesson.place(screen).unwrap()].id;
             page.goto(&url).await;
-            let keep = "localStorage.setItem('slotscope-lesson-' + arguments[0], arguments[1])";
-            page.run(keep, vec![json!(number), json!(value)]).await;
+            let store = "localStorage.setItem('slotscope-lesson-' + arguments[0], arguments[1])";
+            page.run(store, vec![json!(number), json!(value)]).await;
             page.goto(&lab.url("en", &format!("learn/{number}"))).await;
             page.reload().await;
-            page.await_there(&with("lesson", &[("data-lesson", number), ("data-screen", there)]))
-                .await;
+            page.await_there(&with(
+                "lesson",
+                &[("data-lesson", number), ("data-screen", expected)],
+            ))
+            .await;
             let now = page.attr(&id("lesson"), "data-ticks").await.unwrap();
             assert!(now.parse::<u32>().unwrap() >= ticks.parse().unwrap(), "{row}: {now}");
         }
     });
 }
 
-/// A bad URL or bad stored data gives a notice, and the page still works.
+/// An unknown lesson, outdated progress and full storage each show a notice, and the page still
+/// works.
 #[test]
 fn bad_urls_and_bad_storage_are_reported() {
     let lab = Lab::start();

@@ -18,7 +18,7 @@ use super::{
 /// Long enough for a page that was built without optimisation, on a busy machine.
 const PATIENCE: Duration = Duration::from_secs(180);
 
-/// Two denied votes, and an unknown line.
+/// Two denied votes and one unrecognized line.
 const LOG: &str = "\
 14818:M 23 Nov 08:35:07.232 # Failover auth denied to 9555a765592418cd9e975ace7df053d202bcc876: its master is up
 14818:M 23 Nov 08:35:08.232 # Failover auth denied to 9555a765592418cd9e975ace7df053d202bcc876: its master is up
@@ -30,17 +30,17 @@ const PASTE: &str = "const field = document.querySelector(arguments[0]);
     field.value = arguments[1];
     field.dispatchEvent(new InputEvent('input', { bubbles: true }));";
 
-/// Pastes a repeated text through a clipboard event.
+/// Dispatches a clipboard paste event with the text repeated a given number of times.
 const PASTE_MUCH: &str = "const clipboardData = new DataTransfer();
     clipboardData.setData('text/plain', arguments[1].repeat(arguments[2]));
     const event = new ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true });
     return document.querySelector(arguments[0]).dispatchEvent(event);";
 
-/// How often the page has fetched the worker's script, and everything that it has stored.
+/// Returns the number of fetches of the worker script, and the contents of local storage.
 const TRACES: &str = "const names = performance.getEntriesByType('resource').map((one) => one.name);
     return [names.filter((name) => name.includes('/job-worker.js')).length, JSON.stringify(localStorage)];";
 
-/// Has a short log explained, wherever the reader is.
+/// Opens the Explain view and checks that it explains a short log.
 pub(super) async fn can_explain(page: &Page) {
     page.run("location.hash = '#/explain'", vec![]).await;
     page.await_there(&id("log")).await;
@@ -63,10 +63,10 @@ fn a_pasted_log_is_explained_in_both_languages_and_leads_to_the_lesson() {
         );
         let unknown = with("told", &[("data-rule", "")]);
         assert!(page.text(&unknown).await.unwrap().contains("Nobody ever wrote <b>this</b>"));
-        // The log stays when its reader looks elsewhere, or reads in another language.
+        // The log survives a language switch and navigation.
         page.click(&id("lang-zh")).await;
         page.poll("the explanation in Chinese", async || {
-            // Where a line may break is marked by characters of no width.
+            // Remove the zero-width spaces that mark line break opportunities.
             let text = page.text(&refused).await?.replace('\u{200b}', "");
             text.contains("不投给").then_some(())
         })
@@ -96,10 +96,10 @@ fn a_pasted_cluster_gets_its_state_its_causes_and_its_repair() {
         let repair = with("log-repair", &[("data-repair", "start-server")]);
         page.click(&format!("{repair} summary")).await;
         assert!(page.text(&repair).await.unwrap().contains("redis-cli"));
-        let mut found = Vec::new();
+        let mut problems = Vec::new();
         page.run("scrollTo(0, 0)", vec![]).await;
-        look(&page, "a state with a repair", &mut found).await;
-        assert_eq!(found, Vec::<String>::new());
+        look(&page, "a state with a repair", &mut problems).await;
+        assert_eq!(problems, Vec::<String>::new());
 
         page.run(PASTE, vec![json!(id("log")), json!("(error) CROSSSLOT Keys in request")]).await;
         page.await_there(&with("log-answer", &[("data-answer", "error.crossslot")])).await;
@@ -107,7 +107,7 @@ fn a_pasted_cluster_gets_its_state_its_causes_and_its_repair() {
     });
 }
 
-/// One button explains the logs of the Lab's servers.
+/// One click explains the logs of the lab's nodes.
 #[test]
 fn the_log_of_the_lab_is_explained() {
     let lab = Lab::start();
@@ -117,14 +117,14 @@ fn the_log_of_the_lab_is_explained() {
         page.click(&id("tab-log")).await;
         page.click(&id("log-explain")).await;
         page.await_there(&with("told", &[("data-rule", "serving.ok")])).await;
-        // Our own lines are all known.
+        // Every line that the simulator logs is recognized.
         let unknown = "return [...document.querySelectorAll(arguments[0])]
             .filter((line) => !line.querySelector('b').innerText).map((line) => line.innerText);";
         assert_eq!(page.run(unknown, vec![json!(id("told"))]).await, json!([]));
     });
 }
 
-/// The logs of three `redis-server`s, of which the master was killed and came back.
+/// Uses the logs of three `redis-server` processes. One, a master, was killed and restarted.
 #[test]
 fn a_real_failover_is_replayed_and_can_be_prevented() {
     let lab = Lab::start();
@@ -133,20 +133,20 @@ fn a_real_failover_is_replayed_and_can_be_prevented() {
     let files = ["23100", "23101", "23103"].map(|port| format!("{}/{port}.log", folder.display()));
     browser::drive("logs-incident", &DESK, |page| async move {
         let node = |port, name, value| with("node", &[("data-node", port), (name, value)]);
-        let mut found = Vec::new();
+        let mut problems = Vec::new();
         open(&page, &url, "en").await;
         page.find(&id("log-choose")).await.send_keys(&files.join("\n")).await.unwrap();
         page.await_there(&id("log-proof")).await;
         assert_eq!(page.count(&id("log-file")).await, 3);
-        look(&page, "an answer", &mut found).await;
+        look(&page, "an answer", &mut problems).await;
 
         page.click(&id("log-stage")).await;
         page.await_there(&node("23103", "data-master", "23100")).await;
         page.await_there(&node("23104", "data-master", "23101")).await;
         assert_eq!(page.count(&id("node")).await, 6);
         page.click(&format!("{} summary", id("incident"))).await;
-        look(&page, "an incident", &mut found).await;
-        assert_eq!(found, Vec::<String>::new());
+        look(&page, "an incident", &mut problems).await;
+        assert_eq!(problems, Vec::<String>::new());
         let facts = page.text(&id("incident")).await.unwrap();
         let (known, guessed) = facts.split_once("Guessed").unwrap();
         assert!(known.contains("23100 ended. The first sign is at 18:28:16.517"), "{known}");
@@ -154,11 +154,11 @@ fn a_real_failover_is_replayed_and_can_be_prevented() {
 
         page.click(&format!("{} summary", id("incident"))).await;
 
-        // As it was: the replica takes over, and the old master comes back as its replica.
+        // Replay unchanged: the replica takes over, and the old master rejoins as its replica.
         page.click(&id("begin")).await;
         page.await_within(&node("23100", "data-master", "23103"), PATIENCE).await;
 
-        // Once more, with a manual failover before: the server that is killed is only a replica.
+        // Replay with a manual failover first, so that the killed server is only a replica.
         page.run("location.hash = '#/explain'", vec![]).await;
         page.click(&id("log-stage")).await;
         page.await_there(&node("23103", "data-master", "23100")).await;
@@ -172,7 +172,7 @@ fn a_real_failover_is_replayed_and_can_be_prevented() {
 }
 
 #[test]
-fn a_long_log_stays_out_of_the_page_and_nothing_of_it_is_kept() {
+fn long_log_bypasses_the_text_field_and_is_not_stored() {
     let lab = Lab::start();
     let url = lab.url("en", "explain");
     browser::drive("logs-long", &DESK, |page| async move {

@@ -1,23 +1,23 @@
-//! The page in Chromium: the lab, the lessons by clicking, and every screen as it looks.
+//! Browser tests in Chromium, covering the lab, the lessons and the layout of every screen.
 //!
-//! The real program serves the page. Elements are found by `data-testid` and read through
-//! attributes (`web/TESTIDS.md`). An observer in the page records short-lived states, such as a
-//! candidate's votes, which polling could miss.
+//! The real binary serves the page. Tests select elements by `data-testid` and read their
+//! attributes (`web/TESTIDS.md`). A mutation observer records transient states, such as a
+//! candidate's votes, that polling could miss.
 
 #![allow(clippy::unwrap_used, clippy::panic, reason = "helpers of tests are tests")]
 
-mod anywhere;
 mod attach;
 mod class;
 mod class_drill;
+mod cluster_import;
+mod course_flow;
 mod drills;
 mod files;
+mod hosting;
 mod lab;
+mod lab_actions;
 mod lessons;
 mod logs;
-mod onward;
-mod own;
-mod powers;
 mod releases;
 mod repairs;
 mod screens;
@@ -46,7 +46,7 @@ impl Lab {
         Self::of(Some(paths::dist()))
     }
 
-    /// Serves the bundle in `dist`, or else the page that is embedded in the program.
+    /// Serves the page in `dist`, or the page embedded in the binary if `dist` is `None`.
     fn of(dist: Option<&Path>) -> Self {
         let folder = TempDir::new().unwrap();
         let port = ports::free().to_string();
@@ -67,13 +67,13 @@ impl Lab {
         Self { address, _process: process, _folder: folder }
     }
 
-    /// A URL with animations turned off.
+    /// Returns the URL of a route, with reduced motion.
     fn url(&self, lang: &str, route: &str) -> String {
         format!("{}/?lang={lang}&motion=reduced#/{route}", self.address)
     }
 }
 
-/// Opens the page and waits until it has started.
+/// Opens the page and waits until the app has mounted.
 async fn open(page: &Page, url: &str, lang: &str) {
     page.goto(url).await;
     page.await_there(&with("app", &[("data-lang", lang)])).await;

@@ -1,5 +1,5 @@
-//! Layout and accessibility of every screen: no text is clipped or covered, the cluster fills its
-//! stage, and screen readers get the same information.
+//! Tests the layout and accessibility of every screen: no text is clipped or covered, the cluster
+//! fills the stage, and axe-core finds no serious violation.
 
 use std::{fs, process::Command};
 
@@ -16,15 +16,15 @@ use super::{
     open,
 };
 
-/// A script that describes each unreadable text.
+/// Returns one message per layout problem.
 const LAYOUT: &str = include_str!("../../data/layout.js");
-/// A script that checks a stop of a lesson, and goes to the next.
+/// Checks the layout of a lesson step and advances to the next.
 const TURN: &str = include_str!("../../data/turn.js");
-/// Every lesson that the map has.
+/// Returns the IDs of all lessons on the course map.
 const LESSONS: &str = "return [...document.querySelectorAll(arguments[0])]
     .map((lesson) => lesson.dataset.lesson);";
-/// Serious findings of the accessibility audit, each with its element. It waits for fade-ins, which
-/// have too little contrast halfway.
+/// Returns the serious accessibility violations and their elements. Waits for fade-ins first,
+/// because a half-transparent element fails the contrast check.
 pub(crate) const AUDIT: &str = "const answer = arguments[0];
     const short = (one) => one.effect.getComputedTiming().endTime < 2000;
     const drawn = document.getAnimations().filter(short).map((one) => one.finished);
@@ -38,7 +38,7 @@ pub(crate) fn strings(value: &Value) -> Vec<String> {
     all.filter_map(Value::as_str).map(str::to_owned).collect()
 }
 
-/// The story and all lessons, as addresses.
+/// Returns the routes of the intro and all lessons.
 async fn routes(page: &Page) -> Vec<String> {
     page.run("location.hash = '#/learn'", vec![]).await;
     page.await_there(&id("map-lesson")).await;
@@ -48,23 +48,30 @@ async fn routes(page: &Page) -> Vec<String> {
     core::iter::once(String::new()).chain(lessons).collect()
 }
 
-/// Adds the layout problems of this screen.
-pub(crate) async fn look(page: &Page, where_: &str, found: &mut Vec<String>) {
-    let complaints = strings(&page.run(LAYOUT, vec![]).await);
-    found.extend(complaints.into_iter().map(|what| format!("{where_}: {what}")));
+/// Appends the current screen's layout problems to `problems`.
+pub(crate) async fn look(page: &Page, context: &str, problems: &mut Vec<String>) {
+    let messages = strings(&page.run(LAYOUT, vec![]).await);
+    problems.extend(messages.into_iter().map(|problem| format!("{context}: {problem}")));
 }
 
 /// Checks a stop of a lesson and goes to the next; `turn` selects the answer. Returns false at the
 /// end.
-async fn look_and_go_on(page: &Page, where_: &str, turn: usize, found: &mut Vec<String>) -> bool {
+async fn look_and_go_on(
+    page: &Page,
+    context: &str,
+    turn: usize,
+    problems: &mut Vec<String>,
+) -> bool {
     let script = format!("const look = () => {{ {LAYOUT} }};\n{TURN}");
-    let seen = page.run_async(&script, vec![json!(turn)]).await;
-    let seen = seen.unwrap_or_else(|error| panic!("{where_} does not go on: {error}"));
-    found.extend(strings(&seen["found"]).into_iter().map(|what| format!("{where_} {what}")));
-    seen["isLast"] != true
+    let result = page.run_async(&script, vec![json!(turn)]).await;
+    let result = result.unwrap_or_else(|error| panic!("{context} does not go on: {error}"));
+    problems.extend(
+        strings(&result["found"]).into_iter().map(|problem| format!("{context} {problem}")),
+    );
+    result["isLast"] != true
 }
 
-/// Opens another screen of the same page.
+/// Navigates to a lesson without reloading.
 async fn turn_to(page: &Page, route: &str) {
     page.run("location.hash = arguments[0]", vec![json!(format!("#/{route}"))]).await;
     let lesson = route.strip_prefix("learn/").unwrap_or("00");
@@ -72,70 +79,70 @@ async fn turn_to(page: &Page, route: &str) {
     await_words(page).await;
 }
 
-/// Every stop of every lesson, the map and the lab, in one language and one window.
+/// Checks every lesson step, the map and the lab in one language and window size.
 fn sweep(name: &'static str, lang: &'static str, window: &Window) {
     let lab = Lab::start();
     let url = lab.url(lang, "learn");
     browser::drive(name, window, |page| async move {
         open(&page, &url, lang).await;
         page.await_there(&id("map-lesson")).await;
-        let mut found = Vec::new();
-        look(&page, "the map", &mut found).await;
-        every_stop(&page, &mut found).await;
-        every_tool(&page, &mut found).await;
-        assert!(found.is_empty(), "{}", found.join("\n"));
+        let mut problems = Vec::new();
+        look(&page, "the map", &mut problems).await;
+        every_stop(&page, &mut problems).await;
+        every_tool(&page, &mut problems).await;
+        assert!(problems.is_empty(), "{}", problems.join("\n"));
     });
 }
 
-/// Checks every stop of the start story and of all lessons.
-async fn every_stop(page: &Page, found: &mut Vec<String>) {
+/// Checks every step of the intro and of all lessons.
+async fn every_stop(page: &Page, problems: &mut Vec<String>) {
     let mut stops = 0;
     for (turn, route) in routes(page).await.iter().enumerate() {
         turn_to(page, route).await;
         loop {
             stops += 1;
-            if !look_and_go_on(page, route, stops + turn, found).await {
+            if !look_and_go_on(page, route, stops + turn, problems).await {
                 break;
             }
         }
     }
-    assert!(stops > 200, "only {stops} stops: {found:?}");
+    assert!(stops > 200, "only {stops} stops: {problems:?}");
 }
 
-/// Checks the list of situations, and the Lab with a killed server and each tool.
-async fn every_tool(page: &Page, found: &mut Vec<String>) {
+/// Checks the situation list, then each lab tab and action with one node killed.
+async fn every_tool(page: &Page, problems: &mut Vec<String>) {
     page.run("location.hash = '#/situations'", vec![]).await;
     page.await_there(&id("situation")).await;
-    look(page, "the situations", found).await;
+    look(page, "the situations", problems).await;
     page.click(&with("situation", &[("data-situation", "01-quiet")])).await;
     page.await_there(&with("app", &[("data-route", "lab")])).await;
-    look(page, "the lab", found).await;
+    look(page, "the lab", problems).await;
     page.click(&id("tab-log")).await;
     page.click(&id("log-explain")).await;
     page.await_there(&id("told")).await;
-    look(page, "a log, explained", found).await;
+    look(page, "a log, explained", problems).await;
     page.run("location.hash = '#/lab'", vec![]).await;
     page.await_there(&id("tab-log")).await;
     set_playing(page, false).await;
     act(page, "7002", "action-kill").await;
     for tab in ["node", "why", "writes", "log", "matrix", "console"] {
         page.click(&id(&format!("tab-{tab}"))).await;
-        look(page, &format!("the lab: {tab}"), found).await;
+        look(page, &format!("the lab: {tab}"), problems).await;
     }
     page.click(&id("tab-node")).await;
     for group in ["server", "cluster", "network", "programs", "settings"] {
         let open = with("group", &[("data-group", group)]);
         page.click(&open).await;
-        look(page, &format!("the lab: {group}"), found).await;
+        look(page, &format!("the lab: {group}"), problems).await;
         for nth in 0..page.count(&format!("{}:enabled", POWER)).await {
             let press = "document.querySelectorAll(arguments[0])[arguments[1]].click()";
             page.run(press, vec![json!(format!("{POWER}:enabled")), json!(nth)]).await;
             set_playing(page, false).await;
-            // It covers other content until it closes by itself.
+            // Dismiss any notice, which would cover other content until it times out.
             let close = "document.querySelector('[data-testid=notice] button')?.click()";
             page.run(close, vec![]).await;
-            look(page, &format!("the lab: {group}, power {nth}"), found).await;
-            // Cancel the active tool. Applied actions remain.
+            look(page, &format!("the lab: {group}, power {nth}"), problems).await;
+            // Escape cancels the active tool without undoing anything.
             page.key("Escape").await;
             page.click(&open).await;
         }
@@ -146,12 +153,12 @@ async fn every_tool(page: &Page, found: &mut Vec<String>) {
 const POWER: &str = ".lab-action";
 
 #[test]
-fn every_screen_can_be_read_on_a_desk_in_english() {
+fn every_screen_can_be_read_on_a_desktop_in_english() {
     sweep("desk-en", "en", &DESK);
 }
 
 #[test]
-fn every_screen_can_be_read_on_a_desk_in_chinese() {
+fn every_screen_can_be_read_on_a_desktop_in_chinese() {
     sweep("desk-zh", "zh", &DESK);
 }
 
@@ -171,9 +178,9 @@ fn every_screen_can_be_read_on_a_projector() {
     let url = lab.url("en", "learn").replace('#', "&profile=projector#");
     browser::drive("wall-en", &Window(1280, 720, false), |page| async move {
         open(&page, &url, "en").await;
-        let mut found = Vec::new();
-        every_stop(&page, &mut found).await;
-        assert!(found.is_empty(), "{}", found.join("\n"));
+        let mut problems = Vec::new();
+        every_stop(&page, &mut problems).await;
+        assert!(problems.is_empty(), "{}", problems.join("\n"));
     });
 }
 
@@ -190,37 +197,37 @@ fn projectors_narrow_windows_and_the_dark_theme_are_readable() {
         let url = lab.url("en", "").replace('#', &format!("{more}#"));
         browser::drive(name, &window, |page| async move {
             open(&page, &url, "en").await;
-            let (audit, mut found) = (audit_source(), Vec::new());
+            let (audit, mut problems) = (audit_source(), Vec::new());
             page.run(&audit, vec![]).await;
             for route in routes(&page).await {
                 turn_to(&page, &route).await;
                 for turn in 0..4 {
-                    look_and_go_on(&page, &format!("{name}: {route}"), turn, &mut found).await;
+                    look_and_go_on(&page, &format!("{name}: {route}"), turn, &mut problems).await;
                 }
-                found.extend(strings(&page.run_async(AUDIT, vec![]).await.unwrap()));
+                problems.extend(strings(&page.run_async(AUDIT, vec![]).await.unwrap()));
             }
             for route in ["learn", "situations", "lab"] {
                 page.run("location.hash = arguments[0]", vec![json!(format!("#/{route}"))]).await;
                 let app = if route == "learn" { "map" } else { route };
                 page.await_there(&with("app", &[("data-route", app)])).await;
-                found.extend(strings(&page.run_async(AUDIT, vec![]).await.unwrap()));
+                problems.extend(strings(&page.run_async(AUDIT, vec![]).await.unwrap()));
             }
             if name != "wall" {
-                every_tool(&page, &mut found).await;
-                found.extend(strings(&page.run_async(AUDIT, vec![]).await.unwrap()));
+                every_tool(&page, &mut problems).await;
+                problems.extend(strings(&page.run_async(AUDIT, vec![]).await.unwrap()));
             }
-            assert!(found.is_empty(), "{}", found.join("\n"));
+            assert!(problems.is_empty(), "{}", problems.join("\n"));
         });
     }
 }
 
-/// The source of the audit tool, from the package registry.
+/// Returns the source of axe-core, installing it from npm if needed.
 pub(crate) fn audit_source() -> String {
     let program = "node_modules/axe-core/axe.min.js";
     let folder = once::installed("audit", program, |folder| {
-        let words = ["install", "--no-audit", "--no-fund", "--prefix", ".", "axe-core"];
-        let done = Command::new("npm").args(words).current_dir(folder).output().unwrap();
-        assert!(done.status.success(), "{}", String::from_utf8_lossy(&done.stderr));
+        let args = ["install", "--no-audit", "--no-fund", "--prefix", ".", "axe-core"];
+        let installed = Command::new("npm").args(args).current_dir(folder).output().unwrap();
+        assert!(installed.status.success(), "{}", String::from_utf8_lossy(&installed.stderr));
     });
     fs::read_to_string(folder.join(program)).unwrap()
 }

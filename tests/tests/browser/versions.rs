@@ -1,4 +1,4 @@
-//! The reader's version is stored, highlighted in facts, and compared with another version.
+//! Tests choosing a server version, saving the choice and comparing versions side by side.
 
 use slotscope_tests::browser::{self, DESK, id, with};
 
@@ -14,11 +14,12 @@ fn of(testid: &str, version: &str) -> String {
 }
 
 #[test]
-fn my_version_is_kept_marked_and_played_beside_another() {
+fn chosen_version_is_saved_highlighted_and_compared() {
     let lab = Lab::start();
-    let (lesson, bench) = (lab.url("en", "learn/13"), lab.url("zh", "lab"));
+    let (lesson, lab_url) = (lab.url("en", "learn/13"), lab.url("zh", "lab"));
     browser::drive("versions", &DESK, |page| async move {
-        // A lesson uses Slotscope's own rules, and its fact lists all versions.
+        // A lesson runs with Slotscope's own rules, and a version-dependent fact lists all
+        // versions.
         open(&page, &lesson, "en").await;
         page.await_there(&of("like-sign", "slotscope")).await;
         page.click(&id("lesson-main")).await;
@@ -31,13 +32,13 @@ fn my_version_is_kept_marked_and_played_beside_another() {
         page.await_there(&below).await;
         assert!(page.text(&below).await.unwrap().contains("SHUTDOWN FAILOVER hands over"));
         page.poll("the choice to be kept", async || {
-            let kept = page.run("return localStorage.getItem('slotscope-servers')", vec![]).await;
-            (kept == "valkey-9").then_some(())
+            let stored = page.run("return localStorage.getItem('slotscope-servers')", vec![]).await;
+            (stored == "valkey-9").then_some(())
         })
         .await;
 
-        // On the next visit, a new cluster simulates the reader's version.
-        open(&page, &bench, "zh").await;
+        // On the next visit, a new cluster behaves like the chosen version.
+        open(&page, &lab_url, "zh").await;
         set_playing(&page, false).await;
         page.click(&of("like-sign", "valkey-9")).await;
         page.click(&of("like-beside", "redis-7.0")).await;
@@ -46,7 +47,7 @@ fn my_version_is_kept_marked_and_played_beside_another() {
         page.click(&format!("{old} {}", with("node", &[("data-node", "7002")]))).await;
         page.click(&id("action-kill")).await;
         page.await_there(&format!("{old} {dead}")).await;
-        // Switching to a third version replays the same action.
+        // Switching to a third version replays the same action there.
         page.click(&of("like-beside", "redis-8")).await;
         for version in ["redis-8", "valkey-9"] {
             page.await_there(&format!("{} {dead}", of("side", version))).await;
@@ -61,8 +62,8 @@ fn my_version_is_kept_marked_and_played_beside_another() {
         page.click(&id("begin")).await;
         page.select(&id("speed"), "30").await;
         page.await_within(&id("side-fact"), STORY).await;
-        let mut found = Vec::new();
-        look(&page, "two versions", &mut found).await;
-        assert!(found.is_empty(), "{}", found.join("\n"));
+        let mut problems = Vec::new();
+        look(&page, "two versions", &mut problems).await;
+        assert!(problems.is_empty(), "{}", problems.join("\n"));
     });
 }

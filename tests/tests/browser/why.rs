@@ -1,4 +1,4 @@
-//! The Why card: reasons for decisions, counterfactuals and forecasts.
+//! Tests decision explanations and the counterfactual runs that they link to.
 
 use std::path::Path;
 
@@ -8,25 +8,28 @@ use slotscope_tutorial::load_situations;
 use super::{
     Lab,
     lab::{STORY, act},
+    lab_actions::press,
     open,
-    powers::press,
 };
 
-/// For each refusal of a vote: the card says what would change it, and one press leads there.
+/// For each reason to deny a vote, one click opens a run in which the vote is granted.
 #[test]
 fn each_denied_vote_has_a_counterfactual() {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../tutorial/situations");
     let all = load_situations(&folder).unwrap();
-    let about = all.iter().map(|one| &one.langs[0].1).filter(|one| one.about.is_some());
-    let ids: Vec<String> = about.map(|one| one.id.clone()).collect();
+    let about = all
+        .iter()
+        .map(|situation| &situation.langs[0].1)
+        .filter(|situation| situation.about.is_some());
+    let ids: Vec<String> = about.map(|situation| situation.id.clone()).collect();
     let lab = Lab::start();
     let url = lab.url("en", "situations");
     browser::drive("why", &DESK, |page| async move {
         open(&page, &url, "en").await;
-        let mut turned = Vec::new();
-        for one in ids {
+        let mut reasons = Vec::new();
+        for situation in ids {
             page.run("location.hash = '#/situations'", vec![]).await;
-            page.click(&with("situation", &[("data-situation", &one)])).await;
+            page.click(&with("situation", &[("data-situation", &situation)])).await;
             page.await_there(&with("why-card", &[("data-taken", "false")])).await;
             let reason = page.attr(&id("why-card"), "data-reason").await.unwrap();
             if !reason.starts_with("vote.refused.") {
@@ -34,27 +37,27 @@ fn each_denied_vote_has_a_counterfactual() {
             }
             page.click(&id("turn")).await;
             page.await_there(&with("why-card", &[("data-reason", "vote.granted")])).await;
-            // The run that was left is one click away.
-            assert!(page.count(&id("branch")).await >= 2, "{one}");
-            turned.push(reason);
+            // The original run remains as a branch.
+            assert!(page.count(&id("branch")).await >= 2, "{situation}");
+            reasons.push(reason);
         }
-        // Only the node that got CLUSTER FORGET does not know the master.
+        // Only the node that was told to forget the master does not know it.
         page.run("location.hash = '#/situations'", vec![]).await;
         page.click(&with("situation", &[("data-situation", "20-master-forgotten")])).await;
-        for (eyes, known) in [("7000", "false"), ("7001", "true")] {
-            page.select(&id("eyes"), eyes).await;
+        for (observer, known) in [("7000", "false"), ("7001", "true")] {
+            page.select(&id("eyes"), observer).await;
             page.await_there(&with("node", &[("data-node", "7002"), ("data-known", known)])).await;
         }
-        turned.sort();
-        turned.dedup();
-        assert_eq!(turned.len(), 9, "{turned:?}");
+        reasons.sort();
+        reasons.dedup();
+        assert_eq!(reasons.len(), 9, "{reasons:?}");
     });
 }
 
-/// Without a safety rule the same run breaks an invariant, and a lost write shows when its loss
-/// became inevitable.
+/// Disabling a rule breaks a guarantee in the side-by-side run, and a lost write shows when its
+/// loss became inevitable.
 #[test]
-fn a_rule_is_missed_and_a_lost_write_was_inevitable() {
+fn explains_a_disabled_rule_and_an_inevitable_write_loss() {
     let lab = Lab::start();
     let url = lab.url("en", "situations");
     browser::drive("rules", &DESK, |page| async move {
@@ -80,7 +83,7 @@ fn a_rule_is_missed_and_a_lost_write_was_inevitable() {
         let since_us = page.attr(&id("doom"), "data-since-us").await.unwrap();
         assert!(since_us.starts_with("8000") && since_us.len() == 7, "{since_us}");
         assert_eq!(page.count(&id("doomed")).await, 2);
-        // An action while the write can still be saved shows whether it was.
+        // Before that point, the page reports whether each action has saved the write.
         page.click(&id("doom-try")).await;
         act(&page, "7002", "action-restart").await;
         page.await_there(&with("rescue", &[("data-state", "alone")])).await;

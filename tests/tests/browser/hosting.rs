@@ -1,4 +1,4 @@
-//! The bundle on generic static file servers, and offline.
+//! Tests hosting the built page: on static file servers, offline, from the binary and in an iframe.
 
 use std::{
     fs,
@@ -19,8 +19,8 @@ use tempfile::TempDir;
 
 use super::{Lab, lessons::await_words, logs::can_explain, open, screens::look};
 
-/// A minimal file server: it has no MIME type for WebAssembly, and serves a folder's page without
-/// redirecting to the trailing slash.
+/// A worst-case file server. It serves WebAssembly as `application/octet-stream`, and serves a
+/// directory's index without redirecting to a trailing slash.
 const CRUDE: &str = "
 import http.server, os, sys
 class Crude(http.server.SimpleHTTPRequestHandler):
@@ -32,13 +32,13 @@ class Crude(http.server.SimpleHTTPRequestHandler):
         return super().send_head()
 http.server.ThreadingHTTPServer(('127.0.0.1', int(sys.argv[1])), Crude).serve_forever()
 ";
-/// The path of the page on that server.
+/// The page's path on the file server.
 const SUB_PATH: &str = "some/where";
 
-/// The folder of the build whose page is open.
+/// Returns the directory name of the loaded build.
 const BUILD: &str = "return document.getElementById('slotscope').dataset.files.replace('/', '');";
-/// Lists the cached builds, once a service worker is active. The script polls by itself, at a low
-/// rate.
+/// Waits until the service worker is active and the given build is cached, then returns all cached
+/// builds. Polls inside the page, at a low rate.
 const KEPT: &str = "const [build, answer] = arguments; (async () => {
     for (;;) {
       const names = (await caches.keys()).map((name) => name.split(' ').pop());
@@ -49,7 +49,7 @@ const KEPT: &str = "const [build, answer] = arguments; (async () => {
     }
   })();";
 
-/// Python's own file server, or the crude one, on a copy of the page as it is unpacked.
+/// A Python file server that serves a copy of the built page.
 struct Plain {
     address: String,
     folder: TempDir,
@@ -57,13 +57,13 @@ struct Plain {
 }
 
 impl Plain {
-    fn start(words: &[&str]) -> Self {
+    fn start(args: &[&str]) -> Self {
         let folder = TempDir::new().unwrap();
         copy(paths::dist(), &folder.path().join("files").join(SUB_PATH));
         let port = ports::free();
         let mut command = Command::new("python3");
-        command.args(words).arg(port.to_string()).current_dir(folder.path().join("files"));
-        if words[0] == "-m" {
+        command.args(args).arg(port.to_string()).current_dir(folder.path().join("files"));
+        if args[0] == "-m" {
             command.args(["--bind", "127.0.0.1"]);
         }
         let mut process = Process::spawn("files", &mut command, folder.path());
@@ -75,7 +75,7 @@ impl Plain {
     }
 }
 
-/// Copies a folder without its compressed files.
+/// Copies a directory, except for dotfiles and precompressed files, which only our own server uses.
 fn copy(from: &Path, to: &Path) {
     fs::create_dir_all(to).unwrap();
     for entry in fs::read_dir(from).unwrap() {
@@ -89,7 +89,7 @@ fn copy(from: &Path, to: &Path) {
     }
 }
 
-/// Checks that a lesson and the course map load completely.
+/// Checks that the course map and a lesson load.
 async fn can_learn(page: &Page) {
     page.run("location.hash = '#/learn'", vec![]).await;
     page.await_there(&id("map-lesson")).await;
@@ -98,12 +98,13 @@ async fn can_learn(page: &Page) {
     await_words(page).await;
 }
 
-/// Waits until this build is the newest cached one, and returns all cached builds.
+/// Waits until `build` is cached, and returns all cached builds.
 async fn await_cached(page: &Page, build: &str) -> Vec<String> {
-    // Chromium may let an update wait for twenty seconds.
-    let look = async || page.run_async(KEPT, vec![json!(build)]).await.ok();
-    let kept = page.poll_within(&format!("{build} is kept"), Duration::from_secs(120), look).await;
-    serde_json::from_value(kept).unwrap()
+    // Chromium may delay a service worker update by twenty seconds.
+    let check = async || page.run_async(KEPT, vec![json!(build)]).await.ok();
+    let cached =
+        page.poll_within(&format!("{build} is kept"), Duration::from_secs(120), check).await;
+    serde_json::from_value(cached).unwrap()
 }
 
 async fn build_of(page: &Page) -> String {
@@ -111,11 +112,11 @@ async fn build_of(page: &Page) -> String {
 }
 
 #[test]
-fn a_crude_file_server_is_enough() {
+fn runs_on_a_minimal_file_server() {
     let server = Plain::start(&["-c", CRUDE]);
     let address = server.address.clone();
     browser::drive("crude", &DESK, |page| async move {
-        // With the last slash, and without it.
+        // With and without the trailing slash.
         for end in ["/", ""] {
             open(&page, &format!("{address}{end}?lang=zh&motion=reduced#/lab"), "zh").await;
             can_learn(&page).await;
@@ -129,7 +130,7 @@ fn a_crude_file_server_is_enough() {
 }
 
 #[test]
-fn the_second_visit_needs_no_server() {
+fn second_visit_works_offline() {
     let mut server = Plain::start(&["-m", "http.server"]);
     let address = format!("{}/?lang=en&motion=reduced#/", server.address);
     browser::drive("offline", &DESK, |page| async move {
@@ -144,19 +145,19 @@ fn the_second_visit_needs_no_server() {
     });
 }
 
-/// The same page under the name of another build.
+/// Simulates a rebuild by renaming the build.
 fn rebuilt(dist: &Path, name: &str) {
     let old = paths::build_of(dist);
-    let was = old.file_name().unwrap().to_str().unwrap().to_owned();
+    let old_name = old.file_name().unwrap().to_str().unwrap().to_owned();
     fs::rename(&old, dist.join(name)).unwrap();
     for file in ["index.html", "worker.js"] {
         let text = fs::read_to_string(dist.join(file)).unwrap();
-        fs::write(dist.join(file), text.replace(&was, name)).unwrap();
+        fs::write(dist.join(file), text.replace(&old_name, name)).unwrap();
     }
 }
 
-/// A reload shows a new build despite the cache. Only the previous build is kept, for other
-/// windows.
+/// A reload shows the new build despite the cache. Only the previous build stays cached with it,
+/// for windows that are still open.
 #[test]
 fn a_reload_shows_the_new_build() {
     let folder = TempDir::new().unwrap();
@@ -183,9 +184,9 @@ fn a_reload_shows_the_new_build() {
     });
 }
 
-/// `cargo lab-build`, then `cargo build --release`: the program needs no folder any more.
+/// After `cargo lab-build` and `cargo build --release`, the binary needs no page directory.
 #[test]
-fn the_program_carries_the_page() {
+fn binary_serves_the_embedded_page() {
     paths::dist();
     let lab = Lab::of(None);
     let url = lab.url("en", "lab");
@@ -194,25 +195,28 @@ fn the_program_carries_the_page() {
         let built = paths::build_of(paths::dist());
         assert!(built.ends_with(build_of(&page).await), "another page than {}", built.display());
         can_learn(&page).await;
-        // A client that accepts no compression gets the same content.
-        let answer = raw_request(&url, "GET / HTTP/1.0\r\nHost: localhost\r\n\r\n");
-        assert!(answer.contains("</html>") && !answer.contains("content-encoding"), "{answer}");
+        // A client that accepts no compression gets the page too.
+        let response = raw_request(&url, "GET / HTTP/1.0\r\nHost: localhost\r\n\r\n");
+        assert!(
+            response.contains("</html>") && !response.contains("content-encoding"),
+            "{response}"
+        );
     });
 }
 
-/// The raw answer to a raw request.
+/// Sends a raw HTTP request and returns the raw response.
 fn raw_request(url: &str, request: &str) -> String {
     let host = url.trim_start_matches("http://").split('/').next().unwrap();
     let mut stream = TcpStream::connect(host).unwrap();
     stream.write_all(request.as_bytes()).unwrap();
-    let mut answer = String::new();
-    stream.read_to_string(&mut answer).unwrap();
-    answer
+    let mut response = String::new();
+    stream.read_to_string(&mut response).unwrap();
+    response
 }
 
-/// Opened as a file, the page cannot run and explains what it needs.
+/// The page cannot run from a `file:` URL, so it explains what it is and how to serve it.
 #[test]
-fn a_page_that_cannot_run_says_why() {
+fn file_url_shows_serving_instructions() {
     let address = format!("file://{}", paths::dist().join("index.html").display());
     browser::drive("file", &DESK, |page| async move {
         page.goto(&address).await;
@@ -226,7 +230,7 @@ fn a_page_that_cannot_run_says_why() {
 /// Embedded in an article, the page shows the cluster and one sentence, and installs no service
 /// worker.
 #[test]
-fn an_article_shows_a_run() {
+fn iframe_shows_a_run_without_a_service_worker() {
     let server = Plain::start(&["-m", "http.server"]);
     let frame =
         "<iframe src='./?lang=en&embed=yes#/situations/05-copy-behind' width=640 height=400>";
@@ -242,15 +246,15 @@ fn an_article_shows_a_run() {
             page.run(inside, vec![]).await.as_bool().filter(|is_there| *is_there)
         })
         .await;
-        let kept = "const answer = arguments[0];
+        let count_workers = "const answer = arguments[0];
             navigator.serviceWorker.getRegistrations().then((all) => answer(all.length));";
-        assert_eq!(page.run_async(kept, vec![]).await.unwrap(), json!(0));
+        assert_eq!(page.run_async(count_workers, vec![]).await.unwrap(), json!(0));
     });
 }
 
-/// The embedded page is readable at typical frame sizes.
+/// Checks the embedded layout at typical iframe sizes.
 #[test]
-fn an_excerpt_can_be_read() {
+fn embedded_layout_is_readable() {
     let lab = Lab::start();
     for window in [Window(640, 400, false), Window(390, 560, true)] {
         for lang in ["en", "zh"] {

@@ -1,4 +1,4 @@
-//! Simulating a cluster from pasted `CLUSTER NODES` output.
+//! Tests importing a user's cluster into the lab from pasted `CLUSTER NODES` output.
 
 use std::fs;
 
@@ -11,8 +11,8 @@ use slotscope_tests::{
 use super::{
     Lab,
     lab::{ALL_SLOTS, STORY, act, set_playing},
+    lab_actions::press,
     open,
-    powers::press,
 };
 
 /// Puts a text into the field, as a paste does.
@@ -23,13 +23,13 @@ async fn paste(page: &Page, text: &str) {
     page.run(script, vec![json!(id("own-text")), json!(text)]).await;
 }
 
-/// The number of network requests so far.
+/// Returns the number of network requests that the page has made.
 async fn requests(page: &Page) -> serde_json::Value {
     page.run("return performance.getEntriesByType('resource').length", vec![]).await
 }
 
 #[test]
-fn your_own_cluster_is_pasted_and_broken() {
+fn imported_cluster_fails_over_without_network_requests() {
     let lab = Lab::start();
     let url = lab.url("en", "lab");
     let file = paths::root().join("core/tests/cluster-nodes/redis-7.0.txt");
@@ -41,20 +41,20 @@ fn your_own_cluster_is_pasted_and_broken() {
         page.await_there(&id("own-text")).await;
         let before = requests(&page).await;
 
-        // Incomplete text is rejected with its line number, and stays in the field.
+        // Incomplete input is rejected, and the form stays open.
         paste(&page, &nodes.replace(" 3 connected", "")).await;
         page.await_there(&id("own-wrong")).await;
         page.click(&id("form-done")).await;
         page.await_there(&id("own-wrong")).await;
         page.keep_picture("own-wrong").await;
-        // Long remarks must not cover the buttons.
+        // A long diagnosis does not cover the buttons.
         let part = nodes.lines().skip(1).collect::<Vec<_>>().join("\n");
-        let ghost = format!("{} :0@0 master,noaddr - 0 0 0 disconnected", "5e".repeat(20));
-        paste(&page, &format!("{nodes}{ghost}\n\n{part}\n\n{nodes}")).await;
+        let noaddr_line = format!("{} :0@0 master,noaddr - 0 0 0 disconnected", "5e".repeat(20));
+        paste(&page, &format!("{nodes}{noaddr_line}\n\n{part}\n\n{nodes}")).await;
         page.await_there(&id("own-said")).await;
-        let mut found = Vec::new();
-        super::screens::look(&page, "a long answer", &mut found).await;
-        assert!(found.is_empty(), "{found:?}");
+        let mut problems = Vec::new();
+        super::screens::look(&page, "a long answer", &mut problems).await;
+        assert!(problems.is_empty(), "{problems:?}");
         paste(&page, &nodes.replacen(" master - ", " master,fail - ", 1)).await;
         page.await_there(&with("cluster-state", &[("data-state", "down")])).await;
         paste(&page, &nodes).await;
@@ -63,15 +63,15 @@ fn your_own_cluster_is_pasted_and_broken() {
         page.keep_picture("own-said").await;
         page.click(&id("form-done")).await;
 
-        // The node on 7003 is a replica of 7001 there, which it is not in the lab's own cluster.
-        let copy = with("node", &[("data-node", "7003"), ("data-master", "7001")]);
-        page.await_there(&copy).await;
+        // 7003 replicates 7001 in the imported cluster, but not in the default one.
+        let replica = with("node", &[("data-node", "7003"), ("data-master", "7001")]);
+        page.await_there(&replica).await;
         page.await_within(&with("app", &[("data-covered", ALL_SLOTS)]), STORY).await;
         act(&page, "7001", "action-kill").await;
         page.select(&id("speed"), "30").await;
         set_playing(&page, true).await;
-        let heir = with("node", &[("data-node", "7003"), ("data-role", "master")]);
-        page.await_within(&heir, STORY).await;
+        let promoted = with("node", &[("data-node", "7003"), ("data-role", "master")]);
+        page.await_within(&promoted, STORY).await;
         page.await_within(&with("app", &[("data-covered", ALL_SLOTS)]), STORY).await;
         page.keep_picture("own-end").await;
         assert_eq!(requests(&page).await, before, "something left the page");

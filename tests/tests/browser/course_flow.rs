@@ -4,7 +4,7 @@
 use serde_json::json;
 use slotscope_tests::browser::{self, DESK, id, with};
 
-use super::{Lab, open, powers::press};
+use super::{Lab, lab_actions::press, open};
 
 #[test]
 fn a_task_is_typed_the_lab_is_visited_and_progress_is_transferred() {
@@ -36,17 +36,18 @@ fn a_task_is_typed_the_lab_is_visited_and_progress_is_transferred() {
 
         page.goto(&map).await;
         page.click(&id("luggage-file")).await;
-        let word = String::from_utf8(page.saved("progress.slotscope").await).unwrap();
-        // After a reload, no debounced write is pending.
+        let exported = String::from_utf8(page.saved("progress.slotscope").await).unwrap();
+        // Reload first, so that the page does not save its progress again after the storage is
+        // cleared.
         page.reload().await;
         page.run("localStorage.clear()", vec![]).await;
         page.reload().await;
         let new = with("map-lesson", &[("data-lesson", "05"), ("data-status", "new")]);
         page.await_there(&new).await;
-        let go = "location.hash = '#/learn?progress=' + arguments[0]";
-        page.run(go, vec![json!(word[..word.len() - 9])]).await;
+        let import = "location.hash = '#/learn?progress=' + arguments[0]";
+        page.run(import, vec![json!(exported[..exported.len() - 9])]).await;
         page.await_there(&with("notice", &[("data-kind", "luggage-damaged")])).await;
-        page.run(go, vec![json!(word)]).await;
+        page.run(import, vec![json!(exported)]).await;
         page.await_there(&with("notice", &[("data-kind", "luggage-added")])).await;
         let five = with("map-lesson", &[("data-lesson", "05")]);
         page.await_there(&format!("{five}:not([data-status=new])")).await;

@@ -1,5 +1,5 @@
-//! The steps of the Redis cluster tutorial in the Lab, by typing and by buttons; also branches,
-//! links and the clicker.
+//! Tests the standard cluster tutorial's operations in the lab, by console and by buttons, as well
+//! as branches, share links and presentation remotes.
 
 use slotscope_tests::browser::{self, DESK, Page, Window, id, with};
 
@@ -9,7 +9,7 @@ use super::{
     open,
 };
 
-/// Six servers without peers.
+/// Six nodes that have not met yet.
 const STRANGERS: &str = "situations/02-six-strangers";
 
 /// Types a line, and waits until the program that it started has ended.
@@ -25,10 +25,10 @@ async fn done(page: &Page) {
     .await;
 }
 
-/// The last output of the console.
-async fn last_output(page: &Page, what: &str) {
-    page.poll(&format!("to read {what:?}"), async || {
-        page.text(&id("console-said")).await?.contains(what).then_some(())
+/// Waits until the console output contains `expected`.
+async fn last_output(page: &Page, expected: &str) {
+    page.poll(&format!("to read {expected:?}"), async || {
+        page.text(&id("console-said")).await?.contains(expected).then_some(())
     })
     .await;
 }
@@ -38,9 +38,9 @@ pub(crate) async fn press(page: &Page, group: &str, action: &str) {
     page.click(&id(action)).await;
 }
 
-async fn fill(page: &Page, gap: u8, value: &str) {
-    let gap = with("form-gap", &[("data-gap", &gap.to_string())]);
-    page.select(&gap, value).await;
+async fn fill(page: &Page, field: u8, value: &str) {
+    let field = with("form-gap", &[("data-gap", &field.to_string())]);
+    page.select(&field, value).await;
 }
 
 async fn is_whole(page: &Page) {
@@ -73,7 +73,7 @@ async fn fast(page: &Page, url: &str) {
 }
 
 #[test]
-fn the_tutorials_path_by_typing() {
+fn cluster_tutorial_works_in_the_console() {
     let lab = Lab::start();
     let url = lab.url("en", STRANGERS);
     browser::drive("typing", &DESK, |page| async move {
@@ -85,7 +85,7 @@ fn the_tutorials_path_by_typing() {
         run_line(&page, "yes").await;
         last_output(&page, "[OK] All 16384 slots covered.").await;
         is_whole(&page).await;
-        // The same pairs as `redis-cli` makes.
+        // The same replica assignment as the real redis-cli.
         is_replica_of(&page, "7004", "7000").await;
 
         run_line(&page, "redis-cli -c -p 7000 SET foo bar").await;
@@ -118,7 +118,7 @@ fn the_tutorials_path_by_typing() {
 }
 
 #[test]
-fn the_tutorials_path_by_buttons() {
+fn cluster_tutorial_works_with_buttons() {
     let lab = Lab::start();
     let url = lab.url("en", STRANGERS);
     browser::drive("buttons", &DESK, |page| async move {
@@ -127,7 +127,7 @@ fn the_tutorials_path_by_buttons() {
         done(&page).await;
         is_whole(&page).await;
 
-        // The program follows MOVED by itself: that is what -c does.
+        // The application follows MOVED redirects, like `redis-cli -c`.
         add_program(&page).await;
         press(&page, "cluster", "action-move").await;
         fill(&page, 1, "7000").await;
@@ -163,7 +163,7 @@ fn the_tutorials_path_by_buttons() {
     });
 }
 
-/// Acting in the past keeps the old branch, and a link can include both.
+/// Acting at an earlier time creates a branch and keeps the original. A link can share both.
 #[test]
 fn branches_are_kept_and_shared_in_a_link() {
     let lab = Lab::start();
@@ -184,7 +184,7 @@ fn branches_are_kept_and_shared_in_a_link() {
         page.click(&with("branch", &[("data-branch", "0")])).await;
         assert_eq!(digest(&page).await, first, "the old future is another one now");
 
-        // A headless browser's clipboard cannot be read, so the call is intercepted.
+        // A headless browser's clipboard cannot be read, so intercept the write.
         let watch = "navigator.clipboard.writeText = (text) => { window.copied = text; return \
                      Promise.resolve(); };";
         page.run(watch, vec![]).await;
@@ -193,12 +193,12 @@ fn branches_are_kept_and_shared_in_a_link() {
             let link = page.run("return window.copied", vec![]).await;
             link.as_str().unwrap().to_owned()
         };
-        // The link has only the current run, until the other one is requested.
+        // The first link has only the current branch. The notice offers a link with both.
         let alone = copied().await;
         page.click(&id("notice-offer")).await;
         let link = copied().await;
         assert!(alone.len() < link.len() && link.len() <= 2000, "{} characters", link.len());
-        // A failed copy is not reported as a success.
+        // A failed clipboard write is reported.
         let refuse = "navigator.clipboard.writeText = () => Promise.reject(new Error('no'));";
         page.run(refuse, vec![]).await;
         page.click(&id("share")).await;
@@ -217,7 +217,7 @@ fn branches_are_kept_and_shared_in_a_link() {
     });
 }
 
-/// Two keys are enough, and all text is large enough for a projector.
+/// `PageDown` and `PageUp` step through a failover, and all text is large enough for a projector.
 #[test]
 fn a_clicker_shows_a_failover() {
     let lab = Lab::start();
@@ -240,7 +240,7 @@ fn a_clicker_shows_a_failover() {
     });
 }
 
-/// Finds visible text that is smaller than 18 px.
+/// Returns the visible texts that render smaller than 18 px.
 const SMALL: &str = "
     const size = (e) => {
       const box = e.closest('svg')?.viewBox?.baseVal;
