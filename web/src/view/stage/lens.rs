@@ -58,12 +58,12 @@ pub(super) fn lens(s: ViewContext<'_>, slot: u16) -> Html {
     let target = nodes.last().filter(|last| !moves::hides(s, last.host, slot));
     let (all, moved) = (all.len(), target.map_or(0, |last| keys_on(s, last.host).len()));
     html! {
-        <g class="lens" data-testid="lens" data-slot={slot.to_string()}>
-            <path class="needle" d={format!("M{point:.1} {}V{y}M{point:.1} {}V{under}", y - 8.0, y + height)} />
-            <path class="lens-edge" d={format!("M{point:.1} {under}L{x} {top}M{point:.1} {under}L{} {top}", x + size.wide)} />
+        <g class="slot-detail" data-testid="lens" data-slot={slot.to_string()}>
+            <path class="key-marker" d={format!("M{point:.1} {}V{y}M{point:.1} {}V{under}", y - 8.0, y + height)} />
+            <path class="slot-detail-edge" d={format!("M{point:.1} {under}L{x} {top}M{point:.1} {under}L{} {top}", x + size.wide)} />
             <text class="code" x={(x + size.wide / 2.0 + 22.0).to_string()} y={(under + 40.0).to_string()}>{ t!(s.words, "slot", n = slot.to_string()) }</text>
             { for parts }
-            <rect class="lens-edge" x={x.to_string()} y={top.to_string()} width={size.wide.to_string()} height={(bottom - top).to_string()} />
+            <rect class="slot-detail-edge" x={x.to_string()} y={top.to_string()} width={size.wide.to_string()} height={(bottom - top).to_string()} />
             if nodes.len() > 1 && moved > 0 && moved < all && !narrow {
                 <path class="arrow" d={format!("M{} {}v26", x + 58.0, middle - 18.0)} />
                 <path class="head" transform={format!("translate({} {}) rotate(90)", x + 58.0, middle + 20.0)} d="M0 0L-14-7V7Z" />
@@ -121,7 +121,7 @@ fn part(
     });
     html! {
         <g class={classes!(ViewContext::shard_class(node.shard), is_copy.then_some("hidden-copy"))}>
-            <rect class="lens-part" x={x.to_string()} y={from.to_string()} width={size.wide.to_string()} height={(to - from).to_string()} />
+            <rect class="slot-detail-part" x={x.to_string()} y={from.to_string()} width={size.wide.to_string()} height={(to - from).to_string()} />
             <path class="link" d={format!("M{} {node_y:.1}H{:.1}", x + size.wide, node_x - node.place.r)} />
             { for keys }
         </g>

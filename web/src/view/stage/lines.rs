@@ -100,7 +100,7 @@ pub(super) fn cut(s: ViewContext<'_>, a: HostIdx, b: HostIdx) -> Option<(Html, H
     let scissors = html! {
         <g key={format!("cut-{}-{}", a.port, b.port)} data-testid="cut">
             <g class="cut" transform={place}>
-                <circle class="cut-ground" r="15" />
+                <circle class="cut-backdrop" r="15" />
                 <path d="M-9 -6L8 5M-9 6L8 -5" /><circle cx="-9" cy="-8" r="3.4" /><circle cx="-9" cy="8" r="3.4" />
                 if !both {
                     // The arrow shows the blocked direction.
@@ -128,7 +128,11 @@ pub(super) fn fences(s: ViewContext<'_>) -> Html {
         let side = |node: &NodeGlyph| if ports.contains(&node.port) { 1 } else { 2 };
         scene.nodes.iter().map(side).collect::<Vec<u8>>()
     });
-    let class = if chosen.is_some() || planned.is_some() { "fence planned" } else { "fence" };
+    let class = if chosen.is_some() || planned.is_some() {
+        "partition-outline planned"
+    } else {
+        "partition-outline"
+    };
     let sides = chosen.as_ref().or(planned.as_ref()).unwrap_or(&scene.sides);
     let mut groups: Vec<u8> = sides.iter().copied().filter(|side| *side > 1).collect();
     groups.sort_unstable();
@@ -155,7 +159,7 @@ pub(super) fn fences(s: ViewContext<'_>) -> Html {
         };
         html! {
             <g {class} data-testid="wall" clip-path="url(#sheet)">
-                { layer("fence-rim") }{ layer("fence-band") }{ layer("fence-inside") }
+                { layer("partition-edge") }{ layer("partition-band") }{ layer("partition-inside") }
             </g>
         }
     });

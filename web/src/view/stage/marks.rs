@@ -78,7 +78,7 @@ fn halo_ring(n: &NodeGlyph, halo: &Halo) -> Html {
     let of = f64::from(u32::try_from(halo.segments.len().max(1)).unwrap_or(1));
     let pieces = (0_u32..).zip(&halo.segments).map(|(i, (_, filled))| {
         let (from, to) = (f64::from(i) / of + 0.02, (f64::from(i) + 1.0) / of - 0.02);
-        html! { <path class={if *filled { "halo" } else { "halo open" }} d={arc(r, from, to)} /> }
+        html! { <path class={if *filled { "failure-ring" } else { "failure-ring open" }} d={arc(r, from, to)} /> }
     });
     let badge = n.place.r * 0.85;
     // A replaced master on the left has its successor and that node's reply at its upper right, so
@@ -95,7 +95,7 @@ fn halo_ring(n: &NodeGlyph, halo: &Halo) -> Html {
             data-closed={halo.closed.to_string()}
         >
             if halo.closed {
-                <circle class="halo" r={r.to_string()} />
+                <circle class="failure-ring" r={r.to_string()} />
                 <g class="badge" transform={format!("translate({badge_x:.1} {:.1})", -badge)}>
                     <circle r="13" /><path d="M-4.5-4.5l9 9M4.5-4.5l-9 9" />
                 </g>
@@ -114,8 +114,8 @@ fn clock(n: &NodeGlyph, wait: &Wait, frame: &Frame) -> Html {
     let elapsed = (ms(wait.total_ms - wait.left_ms.min(wait.total_ms)) / TURN_MS).min(total);
     // With no delay the icon is at twelve o'clock. Move it aside if it would overlap the slot
     // ruler.
-    let (_, top, _, high) = frame.ruler;
-    let overlaps_ruler = n.place.y - r - 22.0 < top + high;
+    let (_, top, _, height) = frame.ruler;
+    let overlaps_ruler = n.place.y - r - 22.0 < top + height;
     let angle = (if overlaps_ruler { total.max(0.17) } else { total } - 0.25) * TAU;
     let (x, y) = (r * angle.cos(), r * angle.sin());
     // Scale with the font, or on a phone the icon covers the next replica's labels.
@@ -125,7 +125,7 @@ fn clock(n: &NodeGlyph, wait: &Wait, frame: &Frame) -> Html {
             <path class="clock" d={arc(r, 0.0, total)} />
             if elapsed > 0.001 { <path class="clock gone" d={arc(r, 0.0, elapsed)} /> }
             <g
-                class={if wait.asked { "letter-box" } else { "letter-box later" }}
+                class={if wait.asked { "vote-request" } else { "vote-request later" }}
                 transform={format!("translate({x:.1} {y:.1}) scale({size:.2})")}
             ><rect x="-13" y="-13" width="26" height="26" rx="4" /><text y="5.5">{ "?" }</text></g>
         </g>
@@ -415,7 +415,7 @@ pub(super) fn votes(s: ViewContext<'_>, n: &NodeGlyph) -> Option<Html> {
         taken.push((mark_x, mark_y));
         Some(html! {
             <g {class}>
-                <path class="way" d={vote_path} />
+                <path class="vote-line" d={vote_path} />
                 <g transform={format!("translate({:.1} {:.1})", mark_x, mark_y)}>
                     <rect x="-15" y="-15" width="30" height="30" rx="6" /><path d={mark} />
                 </g>

@@ -117,7 +117,7 @@ fn body(s: ViewContext<'_>, n: &NodeGlyph) -> Html {
         return html! {
             <>
                 <circle class="body" r={r.to_string()} />
-                if n.up { <circle class="thread" r={(r * 0.9).to_string()} /> }
+                if n.up { <circle class="shard-texture" r={(r * 0.9).to_string()} /> }
                 else { <circle class="plate" r={(r * 0.74).to_string()} /> }
             </>
         };

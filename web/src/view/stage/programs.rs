@@ -243,16 +243,16 @@ fn typed(s: ViewContext<'_>, exchanges: &[&CommandExchange], bottom: f64) -> Htm
         let at = if is_long { y - row } else { y };
         y = at - row;
         html! {
-            <text class="code said" x={x.clone()} y={at.to_string()} text-anchor="middle">
+            <text class="code transcript-line" x={x.clone()} y={at.to_string()} text-anchor="middle">
                 <tspan class="unit">
                     if to_all(&exchange.words) { { t!(s.words, "to-all") } } else { { s.run.picture.port(exchange.host) } }{ "> " }
                 </tspan>
                 { command }
                 if let Some(reply) = reply {
                     if is_long {
-                        <tspan class="answer-is" x={x.clone()} dy={row.to_string()}>{ reply }</tspan>
+                        <tspan class="reply-text" x={x.clone()} dy={row.to_string()}>{ reply }</tspan>
                     } else {
-                        <tspan class="answer-is" dx="10">{ reply }</tspan>
+                        <tspan class="reply-text" dx="10">{ reply }</tspan>
                     }
                 }
             </text>
@@ -359,9 +359,9 @@ fn by_admin(s: ViewContext<'_>, exchanges: &[&CommandExchange]) -> Html {
     let first = exchanges.len().saturating_sub(LINES_MAX);
     let lines = (1_u32..).zip(&exchanges[first..]).map(|(row, exchange)| {
         html! {
-            <text class="code said" x={x.to_string()} y={(top + f64::from(row) * frame.text * 1.12).to_string()} text-anchor="end">
+            <text class="code transcript-line" x={x.to_string()} y={(top + f64::from(row) * frame.text * 1.12).to_string()} text-anchor="end">
                 <tspan class="unit">{ s.run.picture.port(exchange.host) }{ "> " }</tspan>{ line(s, exchange) }
-                if let Some(answer) = &exchange.answer { <tspan class="answer-is" dx="10">{ short(s, answer, ANSWER_MAX) }</tspan> }
+                if let Some(answer) = &exchange.answer { <tspan class="reply-text" dx="10">{ short(s, answer, ANSWER_MAX) }</tspan> }
             </text>
         }
     });

@@ -48,9 +48,9 @@ pub(super) fn ruler(s: ViewContext<'_>) -> Html {
             if shows_owners {
                 { for wide.iter().chain(&narrow).map(|segment| piece(s, segment, s.run.scene.frame.ruler)) }
             } else {
-                <rect class="band nobody" x={x.to_string()} y={y.to_string()} width={width.to_string()} height={height.to_string()} rx="4" />
-                <text class="band-name nobody" x={(x + 12.0).to_string()} y={text.to_string()}>{ "0" }</text>
-                <text class="band-name nobody" x={(x + width - 12.0).to_string()} y={text.to_string()} text-anchor="end">{ "16383" }</text>
+                <rect class="band unowned-slots" x={x.to_string()} y={y.to_string()} width={width.to_string()} height={height.to_string()} rx="4" />
+                <text class="band-name unowned-slots" x={(x + 12.0).to_string()} y={text.to_string()}>{ "0" }</text>
+                <text class="band-name unowned-slots" x={(x + width - 12.0).to_string()} y={text.to_string()} text-anchor="end">{ "16383" }</text>
             }
             // Omit the scale when the ranges show their slot numbers: it would only clutter the key
             // labels.
@@ -153,7 +153,7 @@ fn piece(s: ViewContext<'_>, segment: &Segment, place: (f64, f64, f64, f64)) -> 
                 (!served || closed).then_some("orphaned")
             )
         }
-        None => classes!("piece", "nobody"),
+        None => classes!("piece", "unowned-slots"),
     };
     // Interrupt the texture line for the label.
     let gap = f64::from(u32::try_from(label.chars().count()).unwrap_or(0))
@@ -201,7 +201,7 @@ fn piece(s: ViewContext<'_>, segment: &Segment, place: (f64, f64, f64, f64)) -> 
         >
             <title>{ title }</title>
             <rect class="band" x={left.to_string()} y={y.to_string()} width={band_width.to_string()} height={height.to_string()} rx={if band_width > 8.0 { "4" } else { "0" }} />
-            if let Some(d) = texture { <path class="band-thread" {d} /> }
+            if let Some(d) = texture { <path class="band-texture" {d} /> }
             <text class="band-name" x={middle.to_string()} y={text.to_string()} text-anchor="middle">{ label }</text>
             { for epoch_badge }
         </g>
@@ -254,10 +254,10 @@ fn needles(s: ViewContext<'_>) -> Html {
         let (text, anchor) = if is_left { (at - 8.0, "end") } else { (at + 8.0, "start") };
         let number =
             if sparse { slot.to_string() } else { t!(s.words, "slot", n = slot.to_string()) };
-        let line = html! { <path class="needle" d={format!("M{at:.1} {}V{y}M{at:.1} {}V{end}", y - 9.0, y + height)} /> };
+        let line = html! { <path class="key-marker" d={format!("M{at:.1} {}V{y}M{at:.1} {}V{end}", y - 9.0, y + height)} /> };
         let labels = html! {
             <g data-testid="needle" data-slot={slot.to_string()}>
-                <text class="code needle-name" x={text.to_string()} y={end.to_string()} text-anchor={anchor}>
+                <text class="code key-marker-label" x={text.to_string()} y={end.to_string()} text-anchor={anchor}>
                     { names }<tspan class="unit" dx="8">{ number }</tspan>
                 </text>
             </g>
