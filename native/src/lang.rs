@@ -56,7 +56,7 @@ impl ValueEnum for Lang {
     }
 
     fn to_possible_value(&self) -> Option<PossibleValue> {
-        Some(PossibleValue::new(self.tag()))
+        Some(PossibleValue::new(self.id()))
     }
 }
 
@@ -67,25 +67,25 @@ impl Lang {
     pub(crate) const Zh: Self = Self(tutorial::Lang::Zh);
 
     /// The language of the terminal, or else of the desktop. Falls back to English.
-    pub(crate) fn here() -> Self {
+    pub(crate) fn detect() -> Self {
         let variables = ["LC_ALL", "LC_MESSAGES", "LANG"].into_iter();
         let locale =
             variables.filter_map(|name| env::var(name).ok()).find(|value| !value.is_empty());
-        Self::of(&locale.or_else(platform::system_language).unwrap_or_default())
+        Self::from_tag(&locale.or_else(platform::system_language).unwrap_or_default())
     }
 
     /// The language of a tag such as `zh_CN.UTF-8`. Falls back to English.
-    pub(crate) fn of(tag: &str) -> Self {
+    pub(crate) fn from_tag(tag: &str) -> Self {
         Self(tutorial::Lang::of_tag(tag).unwrap_or_default())
     }
 
     /// The same language as the tutorial crate's type.
-    pub(crate) const fn listed(self) -> tutorial::Lang {
+    pub(crate) const fn to_tutorial(self) -> tutorial::Lang {
         self.0
     }
 
     /// Makes this the language of [`t!`] on this thread.
-    pub(crate) fn speak(self) {
+    pub(crate) fn set_current(self) {
         CURRENT.set(self);
     }
 
@@ -95,7 +95,7 @@ impl Lang {
     }
 
     /// The id that file names use, such as `en`.
-    pub(crate) const fn tag(self) -> &'static str {
+    pub(crate) const fn id(self) -> &'static str {
         self.0.id()
     }
 }

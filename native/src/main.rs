@@ -42,7 +42,7 @@ fn main() -> ExitCode {
     let argv: Vec<String> = match env::args_os().map(std::ffi::OsString::into_string).collect() {
         Ok(argv) => argv,
         Err(arg) => {
-            terminal::complain(&format!(
+            terminal::print_error(&format!(
                 "slotscope: the command line is no UTF-8 text: {}",
                 arg.display()
             ));
@@ -76,13 +76,13 @@ fn main() -> ExitCode {
         Some(Command::Attach(args)) => attach::run(&args),
         Some(Command::CreateCluster(WithLang { args, lang })) => {
             if args.action.is_translated() {
-                lang.unwrap_or_else(Lang::here).speak();
+                lang.unwrap_or_else(Lang::detect).set_current();
             }
             create_cluster::run(&args)
         }
         Some(Command::CreateSentinels(WithLang { args, lang })) => {
             if args.action.is_translated() {
-                lang.unwrap_or_else(Lang::here).speak();
+                lang.unwrap_or_else(Lang::detect).set_current();
             }
             create_sentinels::run(&args)
         }
@@ -115,7 +115,7 @@ fn main() -> ExitCode {
     match result {
         Ok(()) => ExitCode::SUCCESS,
         Err(error) => {
-            terminal::complain(&format!("slotscope: {error:#}"));
+            terminal::print_error(&format!("slotscope: {error:#}"));
             keep_window_open();
             ExitCode::FAILURE
         }
@@ -125,7 +125,7 @@ fn main() -> ExitCode {
 /// After a double-click, the window would close before the user can read the error.
 fn keep_window_open() {
     if env::args_os().len() == 1 && platform::terminal::has_own_window() {
-        terminal::complain(&t!(Lang::here(), "press-enter-to-close"));
+        terminal::print_error(&t!(Lang::detect(), "press-enter-to-close"));
         drop(io::stdin().read_line(&mut String::new()));
     }
 }

@@ -22,7 +22,7 @@ pub(crate) enum Shell {
 
 impl Shell {
     /// The shell that started this program, or else the system's default.
-    pub(crate) fn here() -> Self {
+    pub(crate) fn detect() -> Self {
         let from_name = |name: &str| match name {
             "sh" | "bash" | "zsh" | "fish" => Some(Self::Sh),
             "powershell" | "pwsh" => Some(Self::Pwsh),

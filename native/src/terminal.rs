@@ -8,19 +8,19 @@ use std::io::{self, Write as _};
 use crate::platform;
 
 /// Prints a line and flushes, because a user or script may be waiting for it.
-pub(crate) fn say(line: &str) {
+pub(crate) fn print_line(line: &str) {
     let mut out = io::stdout().lock();
     // A closed pipe (`| head`) must not stop the command.
-    drop(writeln!(out, "{}", escaped(line)).and_then(|()| out.flush()));
+    drop(writeln!(out, "{}", escape_controls(line)).and_then(|()| out.flush()));
 }
 
 /// Prints text without adding a newline, and flushes.
 pub(crate) fn print(text: &str) {
-    print_raw(&escaped(text));
+    print_raw(&escape_controls(text));
 }
 
 /// The text with its control characters spelled out (`\x1b`), except for line ends and tabs.
-pub(crate) fn escaped(text: &str) -> String {
+pub(crate) fn escape_controls(text: &str) -> String {
     let mut output = String::with_capacity(text.len());
     let mut chars = text.chars().peekable();
     while let Some(next) = chars.next() {
@@ -48,7 +48,7 @@ pub(crate) fn print_marked(text: &str) {
     let marks =
         [("[OK]", "32"), ("[ERR]", "31"), ("[WARNING]", "33"), ("***", "33"), (">>>", "39")];
     let mut colored = String::new();
-    for line in escaped(text).split_inclusive('\n') {
+    for line in escape_controls(text).split_inclusive('\n') {
         match marks.iter().find(|(mark, _)| line.starts_with(mark)) {
             Some((_, color)) => {
                 let content = line.trim_end_matches('\n');
@@ -69,8 +69,8 @@ pub(crate) fn prompt_password(prompt: &str) -> String {
 }
 
 /// Prints a line to standard error.
-pub(crate) fn complain(line: &str) {
-    drop(writeln!(io::stderr().lock(), "{}", escaped(line)));
+pub(crate) fn print_error(line: &str) {
+    drop(writeln!(io::stderr().lock(), "{}", escape_controls(line)));
 }
 
 /// Writes bytes to standard output, and flushes. Fails if the pipe is closed.
@@ -87,7 +87,7 @@ pub(crate) fn width(text: &str) -> usize {
 }
 
 /// Truncates a text to this display width, with an ellipsis.
-pub(crate) fn shortened(text: &str, columns: usize) -> String {
+pub(crate) fn truncate(text: &str, columns: usize) -> String {
     if width(text) <= columns {
         return text.into();
     }
@@ -97,7 +97,7 @@ pub(crate) fn shortened(text: &str, columns: usize) -> String {
 }
 
 /// Formats rows of cells as aligned columns.
-pub(crate) fn columns(lines: &[Vec<String>]) -> String {
+pub(crate) fn format_columns(lines: &[Vec<String>]) -> String {
     let cell = |line: &Vec<String>, n: usize| line.get(n).map_or(0, |cell| width(cell));
     let widest = |n: usize| lines.iter().map(|line| cell(line, n)).max().unwrap_or(0);
     let widths: Vec<usize> = (0..lines.first().map_or(0, Vec::len)).map(widest).collect();
@@ -119,7 +119,7 @@ mod tests {
 
     #[test]
     fn control_characters_are_shown_as_text() {
-        let output = escaped("ERR \x1b]0;title\x07\u{9b}2J\rover\r\n\t槽");
+        let output = escape_controls("ERR \x1b]0;title\x07\u{9b}2J\rover\r\n\t槽");
         assert_eq!(output, "ERR \\x1b]0;title\\x07\\x9b2J\\x0dover\r\n\t槽");
     }
 }

@@ -74,12 +74,12 @@ fn runs_of(make: ServerKind, timeout_ms: u32, runs: usize) -> Result<f64> {
         thread::sleep(Duration::from_millis(u64::try_from(run * 37 % 100).unwrap_or(0)));
         let mut asked = WriteProbe::connect(replica)?;
         let started = Instant::now();
-        cluster.at(master).kill();
+        cluster.server(master).kill();
         asked.until_accepted(&key)?;
         let took = started.elapsed().as_secs_f64();
         eprintln!("failover: {timeout_ms} ms, run {run} of {runs}: {make:?} {took:.3} s");
         seconds.push(took);
-        cluster.at(master).restart();
+        cluster.server(master).restart();
         (master, replica) = (replica, master);
         cluster.await_agreement(PATIENCE);
     }

@@ -13,9 +13,9 @@ use std::{
 
 use anyhow::{Result, bail};
 use slotscope_tests::{
-    moving::{self, BORDER, PATIENCE, Writer, id, key},
     process::wait_for,
     server::{Server, ServerKind, redis_cli},
+    slot_migration::{self, BORDER, TIMEOUT, Writer, id, key},
     wire::Wire,
 };
 
@@ -72,9 +72,9 @@ pub fn run(options: &Options) -> Result<()> {
 }
 
 fn pair(make: ServerKind, below: &Path) -> [Server; 2] {
-    let pair = [(); 2].map(|()| moving::node(make, below, &[]));
-    moving::join(&[&pair[0], &pair[1]]);
-    moving::fill(pair[0].port, SLOTS, EACH);
+    let pair = [(); 2].map(|()| slot_migration::node(make, below, &[]));
+    slot_migration::join(&[&pair[0], &pair[1]]);
+    slot_migration::fill(pair[0].port, SLOTS, EACH);
     pair
 }
 
@@ -83,7 +83,7 @@ fn add_huge_key(server: &Server) {
     for first in (0..FIELDS).step_by(1000) {
         let fields: Vec<String> = (first..first + 1000).map(|n| format!("{n:010}")).collect();
         let pairs = fields.iter().flat_map(|field| [field.as_str(), &value]);
-        wire.ask(&["HSET", &name].into_iter().chain(pairs).collect::<Vec<_>>());
+        wire.query(&["HSET", &name].into_iter().chain(pairs).collect::<Vec<_>>());
     }
 }
 
@@ -94,11 +94,11 @@ fn measure(from: &Server, to: &Server, way: Method, stays: u16, number: u32) -> 
     let (source, target, last) = (id(from), id(to), key(*SLOTS.end(), 0));
     let mut wire = Wire::open(from.port);
     let since = Instant::now();
-    let output = match (way, from.make) {
+    let output = match (way, from.kind) {
         (Method::Atomic, ServerKind::Redis8) => {
             to.cli(&["CLUSTER", "MIGRATION", "IMPORT", "0", "999"])
         }
-        (Method::Atomic, _) => moving::order(from, &target, &SLOTS),
+        (Method::Atomic, _) => slot_migration::start_migration(from, &target, &SLOTS),
         (Method::KeyByKey, _) => {
             let at = format!("127.0.0.1:{}", from.port);
             let words =
@@ -106,11 +106,11 @@ fn measure(from: &Server, to: &Server, way: Method, stays: u16, number: u32) -> 
             redis_cli(&[&words[..], &["--cluster-slots", "1000", "--cluster-yes"]].concat())
         }
     };
-    while !wire.ask(&["EXISTS", &last]).starts_with("-MOVED") {
-        if output.contains("ERR") || since.elapsed() > PATIENCE {
+    while !wire.query(&["EXISTS", &last]).starts_with("-MOVED") {
+        if output.contains("ERR") || since.elapsed() > TIMEOUT {
             bail!(
                 "{:?} did not move the slots: {}",
-                from.make,
+                from.kind,
                 output.lines().last().unwrap_or("")
             );
         }
@@ -120,8 +120,8 @@ fn measure(from: &Server, to: &Server, way: Method, stays: u16, number: u32) -> 
     writers[1].await_writes(AFTERWARDS);
     let [moved, other] = writers.map(Writer::stop);
     moved.assert_kept(to.port, &["MOVED", "ASK"]);
-    wait_for("the source has deleted the keys", PATIENCE, || {
-        (wire.ask(&["CLUSTER", "COUNTKEYSINSLOT", "999"]) == ":0").then_some(())
+    wait_for("the source has deleted the keys", TIMEOUT, || {
+        (wire.query(&["CLUSTER", "COUNTKEYSINSLOT", "999"]) == ":0").then_some(())
     });
     Ok([speed, moved.longest.as_secs_f64() * 1e3, other.longest.as_secs_f64() * 1e3])
 }

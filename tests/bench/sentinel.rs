@@ -72,7 +72,7 @@ fn runs_of(make: ServerKind, down_after_ms: u32, runs: usize) -> Result<Times> {
     let (mut firsts, mut lasts) = (Vec::new(), Vec::new());
     for run in 1..=runs {
         wait_for("all is well", PATIENCE, || {
-            sentinels.iter().all(|one| one.is_content(2, 2)).then_some(())
+            sentinels.iter().all(|one| one.sees_all_healthy(2, 2)).then_some(())
         });
         let master = sentinels[0].master().context("a sentinel names no master")?;
         let server = servers.iter_mut().find(|server| server.port == master);

@@ -40,7 +40,7 @@ pub fn run(rounds: usize) -> Result<()> {
     paths::probe();
     println!("\nhow many times faster than real time idle clusters run, medians of {rounds}");
     println!("{:<14} {:>9} {:>9} {:>9} {:>9}", "", "natively", "promised", "the page", "promised");
-    browser::drive("world", &browser::DESK, move |page| async move {
+    browser::drive("world", &browser::DESKTOP, move |page| async move {
         page.goto("about:blank").await;
         for (nodes, timeout_s, seconds, promised) in CLUSTERS {
             let (mut natively, mut in_page) = (Vec::new(), Vec::new());

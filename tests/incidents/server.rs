@@ -138,7 +138,7 @@ impl Server {
     }
 
     pub fn has_exited(&mut self) -> bool {
-        self.process.take_if(|process| process.ended().is_some());
+        self.process.take_if(|process| process.exit_status().is_some());
         self.process.is_none()
     }
 

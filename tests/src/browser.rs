@@ -22,7 +22,7 @@ use crate::{
 };
 
 /// How long a page may take for anything.
-pub const PATIENCE: Duration = Duration::from_secs(30);
+pub const TIMEOUT: Duration = Duration::from_secs(30);
 
 /// Debian's headless shell, which starts faster than the full browser. It is used where it is
 /// installed.
@@ -40,7 +40,7 @@ pub struct Page {
 pub struct Window(pub u16, pub u16, pub bool);
 
 /// A desktop browser.
-pub const DESK: Window = Window(1440, 900, false);
+pub const DESKTOP: Window = Window(1440, 900, false);
 /// A phone.
 pub const PHONE: Window = Window(390, 844, true);
 
@@ -61,7 +61,7 @@ pub fn drive<T: 'static, F: Future<Output = T> + 'static>(
 }
 
 /// As [`drive`], in a browser that can save files.
-pub fn drive_whole<T: 'static, F: Future<Output = T> + 'static>(
+pub fn drive_with_downloads<T: 'static, F: Future<Output = T> + 'static>(
     name: &str,
     window: &Window,
     body: impl FnOnce(Page) -> F,
@@ -84,7 +84,7 @@ fn drive_in<T: 'static, F: Future<Output = T> + 'static>(
         // A task of its own, because a task's panic comes back as a value.
         let outcome = tokio::task::spawn_local(body(page.clone())).await;
         if outcome.is_err() {
-            page.keep_picture(name).await;
+            page.save_screenshot(name).await;
         }
         // The driver may be gone already; it is killed below in any case.
         drop(page.client.close().await);
@@ -108,7 +108,7 @@ impl Driver {
     fn start(folder: &TempDir) -> Self {
         let mut command = Command::new("chromedriver");
         let process = Process::spawn("chromedriver", command.arg("--port=0"), folder.path());
-        let port = wait_for("chromedriver names its port", PATIENCE, || {
+        let port = wait_for("chromedriver names its port", TIMEOUT, || {
             let log = process.log();
             let rest = log.split_once("successfully on port ")?.1;
             rest.split_once('.')?.0.parse().ok()
@@ -163,8 +163,8 @@ impl Page {
         Self { client, downloads }
     }
 
-    /// A file that the page has saved, as soon as it is whole; needs [`drive_whole`].
-    pub async fn saved(&self, name: &str) -> Vec<u8> {
+    /// A file that the page has saved, as soon as it is whole; needs [`drive_with_downloads`].
+    pub async fn download(&self, name: &str) -> Vec<u8> {
         // The browser writes under another name first.
         self.poll(&format!("{name} is saved"), async || fs::read(self.downloads.join(name)).ok())
             .await
@@ -243,12 +243,12 @@ impl Page {
     }
 
     /// Waits until `css` selects something.
-    pub async fn await_there(&self, css: &str) {
+    pub async fn wait_for(&self, css: &str) {
         self.find(css).await;
     }
 
     /// Waits until `css` selects something, with a custom deadline.
-    pub async fn await_within(&self, css: &str, deadline: Duration) {
+    pub async fn wait_for_within(&self, css: &str, deadline: Duration) {
         let check = async || (self.count(css).await > 0).then_some(());
         self.poll_within(css, deadline, check).await;
     }
@@ -268,7 +268,7 @@ impl Page {
 
     /// Calls `check` until it returns a value.
     pub async fn poll<T>(&self, what: &str, check: impl AsyncFn() -> Option<T>) -> T {
-        self.poll_within(what, PATIENCE, check).await
+        self.poll_within(what, TIMEOUT, check).await
     }
 
     /// As [`Page::poll`] with another deadline.
@@ -289,7 +289,7 @@ impl Page {
     }
 
     /// Saves a screenshot as `target/browser/<name>.png`.
-    pub async fn keep_picture(&self, name: &str) -> Option<PathBuf> {
+    pub async fn save_screenshot(&self, name: &str) -> Option<PathBuf> {
         let path = paths::target().join("browser").join(format!("{name}.png"));
         let picture = self.client.screenshot().await.ok()?;
         fs::create_dir_all(path.parent()?).ok()?;

@@ -42,7 +42,7 @@ impl Class {
         command.arg("--dist").arg(paths::dist());
         let mut process = Process::spawn("class", &mut command, folder.path());
         let log = wait_for("the class tells how to join", Duration::from_secs(20), || {
-            assert_eq!(process.ended(), None, "{}", process.log());
+            assert_eq!(process.exit_status(), None, "{}", process.log());
             Some(process.log()).filter(|log| log.contains("Ctrl-C"))
         });
         let value_after = |marker: &str| {

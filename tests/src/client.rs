@@ -15,7 +15,7 @@ use redis::{Client, Connection, ErrorKind, RedisError, ServerErrorKind};
 use slotscope_core::slot::{SLOTS, key_slot};
 
 /// The timeout for one reply.
-const PATIENCE: Duration = Duration::from_secs(1);
+const TIMEOUT: Duration = Duration::from_secs(1);
 /// Redirections that it follows for one command.
 const REDIRECTIONS_MAX: u32 = 5;
 
@@ -30,7 +30,7 @@ pub struct Acked {
 
 /// The results of all writes.
 #[derive(Debug, Default)]
-pub struct Ledger {
+pub struct WriteLog {
     /// Acknowledged writes, in order.
     pub acked: Vec<Acked>,
     /// Commands that ended in an error.
@@ -41,7 +41,7 @@ pub struct Ledger {
 #[derive(Debug)]
 pub struct Writer {
     stop: Arc<AtomicBool>,
-    thread: JoinHandle<Ledger>,
+    thread: JoinHandle<WriteLog>,
 }
 
 impl Writer {
@@ -51,7 +51,7 @@ impl Writer {
         let stop = Arc::new(AtomicBool::new(false));
         let should_stop = Arc::clone(&stop);
         let thread = thread::spawn(move || {
-            let (mut app, mut ledger) = (App::new(ports), Ledger::default());
+            let (mut app, mut ledger) = (App::new(ports), WriteLog::default());
             for number in 0.. {
                 if should_stop.load(Ordering::Relaxed) {
                     break;
@@ -70,7 +70,7 @@ impl Writer {
 
     /// Stops writing and returns the results.
     #[must_use]
-    pub fn stop(self) -> Ledger {
+    pub fn stop(self) -> WriteLog {
         self.stop.store(true, Ordering::Relaxed);
         self.thread.join().unwrap()
     }
@@ -84,7 +84,7 @@ pub struct App {
     open: HashMap<u16, PooledConnection>,
     /// The last known owner's port for each slot, or 0.
     slot_owners: Vec<u16>,
-    asked: u16,
+    last_port: u16,
 }
 
 struct PooledConnection(Connection);
@@ -99,7 +99,13 @@ impl App {
     /// A client with these seed nodes.
     #[must_use]
     pub fn new(ports: Vec<u16>) -> Self {
-        Self { ports, next: 0, open: HashMap::new(), slot_owners: vec![0; SLOTS.into()], asked: 0 }
+        Self {
+            ports,
+            next: 0,
+            open: HashMap::new(),
+            slot_owners: vec![0; SLOTS.into()],
+            last_port: 0,
+        }
     }
 
     /// `SET key number`.
@@ -107,7 +113,7 @@ impl App {
     /// # Errors
     /// The error of the last node that was tried.
     pub fn set(&mut self, key: &str, number: u64) -> Result<(), RedisError> {
-        self.ask(key, redis::cmd("SET").arg(key).arg(number))
+        self.query(key, redis::cmd("SET").arg(key).arg(number))
     }
 
     /// `GET key`.
@@ -115,7 +121,7 @@ impl App {
     /// # Errors
     /// The error of the last node that was tried.
     pub fn get(&mut self, key: &str) -> Result<Option<u64>, RedisError> {
-        self.ask(key, redis::cmd("GET").arg(key))
+        self.query(key, redis::cmd("GET").arg(key))
     }
 
     /// `INCR key`.
@@ -123,16 +129,16 @@ impl App {
     /// # Errors
     /// The error of the last node that was tried.
     pub fn incr(&mut self, key: &str) -> Result<u64, RedisError> {
-        self.ask(key, redis::cmd("INCR").arg(key))
+        self.query(key, redis::cmd("INCR").arg(key))
     }
 
     /// The port that the last command was sent to.
     #[must_use]
-    pub fn asked(&self) -> u16 {
-        self.asked
+    pub fn last_port(&self) -> u16 {
+        self.last_port
     }
 
-    fn ask<T: redis::FromRedisValue>(
+    fn query<T: redis::FromRedisValue>(
         &mut self,
         key: &str,
         cmd: &redis::Cmd,
@@ -148,7 +154,7 @@ impl App {
         let mut is_fresh = false;
         loop {
             is_fresh |= !self.open.contains_key(&port);
-            self.asked = port;
+            self.last_port = port;
             let answer = self.connection(port).and_then(|open| {
                 if needs_asking {
                     redis::cmd("ASKING").exec(open)?;
@@ -191,9 +197,9 @@ impl App {
             Entry::Vacant(vacant) => vacant,
         };
         let client = Client::open(format!("redis://127.0.0.1:{port}/"))?;
-        let connection = client.get_connection_with_timeout(PATIENCE)?;
-        connection.set_read_timeout(Some(PATIENCE))?;
-        connection.set_write_timeout(Some(PATIENCE))?;
+        let connection = client.get_connection_with_timeout(TIMEOUT)?;
+        connection.set_read_timeout(Some(TIMEOUT))?;
+        connection.set_write_timeout(Some(TIMEOUT))?;
         Ok(&mut vacant.insert(PooledConnection(connection)).0)
     }
 }

@@ -40,7 +40,7 @@ pub struct NodeLine {
 impl NodeLine {
     /// Whether the flag is set.
     #[must_use]
-    pub fn is(&self, flag: &str) -> bool {
+    pub fn has_flag(&self, flag: &str) -> bool {
         self.flags.iter().any(|set| set == flag)
     }
 
@@ -107,14 +107,14 @@ impl Cluster {
     }
 
     /// The server at `port`.
-    pub fn at(&mut self, port: u16) -> &mut Server {
+    pub fn server(&mut self, port: u16) -> &mut Server {
         self.servers.iter_mut().find(|server| server.port == port).unwrap()
     }
 
     /// The servers that are running.
     pub fn running(&mut self) -> impl Iterator<Item = &mut Server> {
         self.servers.iter_mut().filter_map(|server| {
-            let runs = server.process().ended().is_none();
+            let runs = server.process().exit_status().is_none();
             runs.then_some(server)
         })
     }
@@ -129,7 +129,7 @@ impl Cluster {
             last.clear();
             for server in self.running() {
                 let lines = nodes(server);
-                let state = wire::report(server.port, &["CLUSTER", "INFO"]);
+                let state = wire::query_once(server.port, &["CLUSTER", "INFO"]);
                 let is_ok = state.contains("cluster_state:ok");
                 last.push_str(&format!("{} ok={is_ok}: {lines:#?}\n", server.port));
                 let has_no_failure = lines
@@ -161,12 +161,12 @@ impl Cluster {
     /// Waits until the replica at `port` has its master's whole stream.
     pub fn await_replica_in_sync(&mut self, port: u16, deadline: Duration) {
         wait_for(&format!("replica {port} is in sync"), deadline, || {
-            let replica = self.at(port);
+            let replica = self.server(port);
             let is_up = replica.info("master_link_status")? == "up";
             let master: u16 = replica.info("master_port")?.parse().ok()?;
             // Read the master's offset first: under load, it would otherwise always be ahead.
-            let theirs: u64 = self.at(master).info("master_repl_offset")?.parse().ok()?;
-            let mine: u64 = self.at(port).info("slave_repl_offset")?.parse().ok()?;
+            let theirs: u64 = self.server(master).info("master_repl_offset")?.parse().ok()?;
+            let mine: u64 = self.server(port).info("slave_repl_offset")?.parse().ok()?;
             (is_up && mine >= theirs).then_some(())
         });
     }
@@ -177,11 +177,12 @@ impl Cluster {
         wait_for(&format!("all see {port} as the master"), deadline, || {
             let all = self.running().all(|server| {
                 let lines = nodes(server);
-                let is_master = lines
-                    .iter()
-                    .any(|line| line.port == port && line.is("master") && !line.slots.is_empty());
+                let is_master = lines.iter().any(|line| {
+                    line.port == port && line.has_flag("master") && !line.slots.is_empty()
+                });
                 is_master
-                    && wire::report(server.port, &["CLUSTER", "INFO"]).contains("cluster_state:ok")
+                    && wire::query_once(server.port, &["CLUSTER", "INFO"])
+                        .contains("cluster_state:ok")
             });
             all.then_some(())
         });
@@ -191,7 +192,7 @@ impl Cluster {
 /// The `CLUSTER NODES` of `server`, sorted by node ID.
 #[must_use]
 pub fn nodes(server: &Server) -> Vec<NodeLine> {
-    let mut lines: Vec<NodeLine> = wire::report(server.port, &["CLUSTER", "NODES"])
+    let mut lines: Vec<NodeLine> = wire::query_once(server.port, &["CLUSTER", "NODES"])
         .lines()
         .filter_map(NodeLine::parse)
         .collect();
@@ -204,7 +205,7 @@ pub fn nodes(server: &Server) -> Vec<NodeLine> {
 /// Just after a restart all views agree before that is so, and a vote that finds no link is lost.
 #[must_use]
 pub fn are_linked(ports: &[u16]) -> bool {
-    ports.iter().all(|port| has_links(&wire::report(*port, &["CLUSTER", "NODES"]), ports))
+    ports.iter().all(|port| has_links(&wire::query_once(*port, &["CLUSTER", "NODES"]), ports))
 }
 
 /// Link state is not part of [`NodeLine`], because it differs from node to node.
@@ -232,7 +233,7 @@ mod tests {
                     connected";
         let node = NodeLine::parse(line).unwrap();
         assert_eq!((node.port, node.epoch), (30004, 4));
-        assert!(node.is("slave") && !node.is("myself") && node.slots.is_empty());
+        assert!(node.has_flag("slave") && !node.has_flag("myself") && node.slots.is_empty());
         assert!(node.master.is_some());
         let line = "67ed2db8d677e59ec4a4cefb06858cf2a1a89fa1 127.0.0.1:30002@31002 master - 0 \
                     1426238316232 2 connected 5461-10922 [5461->-07c37dfe]";

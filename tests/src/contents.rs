@@ -41,18 +41,19 @@ pub fn contents(server: &Server) -> BTreeMap<String, Contents> {
     let mut connection = reader(server);
     let mut names: Vec<String> = redis::cmd("KEYS").arg("*").query(&mut connection).unwrap();
     names.sort();
-    let kinds: Vec<String> = ask_all(&mut connection, names.iter().map(|name| vec!["TYPE", name]));
+    let kinds: Vec<String> = pipeline(&mut connection, names.iter().map(|name| vec!["TYPE", name]));
     // A key may be gone meanwhile.
     let keys: Vec<_> = names.into_iter().zip(kinds).filter(|(_, kind)| kind != "none").collect();
-    let values = ask_all(&mut connection, keys.iter().map(|(name, kind)| read_command(name, kind)));
-    let ends = ask_all(&mut connection, keys.iter().map(|(name, _)| vec!["PEXPIRETIME", name]));
+    let values =
+        pipeline(&mut connection, keys.iter().map(|(name, kind)| read_command(name, kind)));
+    let ends = pipeline(&mut connection, keys.iter().map(|(name, _)| vec!["PEXPIRETIME", name]));
     let all = keys.into_iter().zip(values).zip(ends);
     all.map(|(((name, kind), value), expires_at_ms)| (name, normalize(kind, value, expires_at_ms)))
         .collect()
 }
 
 /// Pipelines the commands, because round trips are slow on a busy machine.
-pub fn ask_all<'a, T: FromRedisValue>(
+pub fn pipeline<'a, T: FromRedisValue>(
     connection: &mut Connection,
     commands: impl Iterator<Item = Vec<&'a str>>,
 ) -> Vec<T> {
@@ -115,7 +116,7 @@ pub fn assert_same(master: &Server, replica: &Server, timeout: Duration) -> usiz
         );
     }
     // Since Redis 7.2 a large score goes into the digest as 1e+9, before that with all its zeros.
-    if [master.make, replica.make]
+    if [master.kind, replica.kind]
         .iter()
         .any(|make| matches!(make, ServerKind::Redis8 | ServerKind::Valkey))
     {

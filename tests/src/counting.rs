@@ -52,7 +52,7 @@ impl Tally {
     /// the old master's new role before the new master's claim briefly knows no owner of the slots,
     /// and answers CLUSTERDOWN.
     #[must_use]
-    pub fn beyond_a_handover(&self) -> Vec<&(Instant, String)> {
+    pub fn unexplained_errors(&self) -> Vec<&(Instant, String)> {
         let mut since: Option<(Instant, Instant)> = None;
         let is_beyond = |error: &&(Instant, String)| {
             let (at, message) = *error;
@@ -84,9 +84,9 @@ impl Tally {
     }
 }
 
-/// The application, in a thread until [`Counting::stop`].
+/// The application, in a thread until [`CounterWorkload::stop`].
 #[derive(Debug)]
-pub struct Counting {
+pub struct CounterWorkload {
     ports: Vec<u16>,
     should_stop: Arc<AtomicBool>,
     acks: Arc<AtomicU64>,
@@ -96,7 +96,7 @@ pub struct Counting {
     thread: JoinHandle<Tally>,
 }
 
-impl Counting {
+impl CounterWorkload {
     /// Starts counting in the cluster that these ports belong to, with a pause after each write.
     #[must_use]
     pub fn start(ports: Vec<u16>, pause: Duration) -> Self {
@@ -121,7 +121,7 @@ impl Counting {
                         acked.fetch_add(1, Ordering::Relaxed);
                     }
                     Err(error) => {
-                        let message = format!("{} {}: {error}", time_of_day(), app.asked());
+                        let message = format!("{} {}: {error}", time_of_day(), app.last_port());
                         tally.errors.push((Instant::now(), message));
                         failed.fetch_add(1, Ordering::Relaxed);
                     }
@@ -216,7 +216,7 @@ mod tests {
             let at = |ms: &u64| start + Duration::from_millis(*ms);
             let errors =
                 errors.iter().map(|(ms, message)| (at(ms), (*message).to_owned())).collect();
-            Tally { acks: Vec::new(), errors }.beyond_a_handover().len()
+            Tally { acks: Vec::new(), errors }.unexplained_errors().len()
         };
         let down = "12:00:00.000 7000: ClusterDown: The cluster is down";
         assert_eq!(beyond(&[(0, down), (150, down), (900, down)]), 0);

@@ -53,7 +53,7 @@ impl Lab {
 
     /// Runs an action. Returns whether it succeeded, and its output and errors.
     #[must_use]
-    pub fn types(&self, line: &str) -> (bool, String) {
+    pub fn try_run(&self, line: &str) -> (bool, String) {
         let Output { status, stdout, stderr } = self.command(line).output().unwrap();
         let output =
             String::from_utf8_lossy(&stdout).into_owned() + &String::from_utf8_lossy(&stderr);
@@ -61,21 +61,21 @@ impl Lab {
     }
 
     /// Runs an action that has to succeed, and returns its output.
-    pub fn does(&self, line: &str) -> String {
-        let (is_success, output) = self.types(line);
+    pub fn run(&self, line: &str) -> String {
+        let (is_success, output) = self.try_run(line);
         assert!(is_success, "{line}: {output}");
         output
     }
 
     /// Starts a long-running command, with its log in this folder.
     #[must_use]
-    pub fn runs(&self, name: &str, command: &mut Command) -> Process {
+    pub fn spawn(&self, name: &str, command: &mut Command) -> Process {
         Process::spawn(name, command, self.folder.path())
     }
 
     /// The answers of all nodes, joined.
     #[must_use]
-    pub fn ask_all(&self, args: &[&str]) -> String {
+    pub fn query_all(&self, args: &[&str]) -> String {
         let ask = |port: u16| redis_cli(&[&["-p", &port.to_string()], args].concat());
         (self.port..self.port + 6).map(ask).collect()
     }

@@ -19,7 +19,6 @@ pub mod contents;
 pub mod counting;
 pub mod incidents;
 pub mod lab;
-pub mod moving;
 pub mod once;
 pub mod paths;
 pub mod ports;
@@ -28,9 +27,10 @@ pub mod raw_replies;
 pub mod relay;
 pub mod sentinel;
 pub mod server;
+pub mod slot_migration;
 pub mod table;
 #[cfg(unix)]
 pub mod terminal;
 #[cfg(unix)]
-pub mod typing;
+pub mod tutorial_shell;
 pub mod wire;

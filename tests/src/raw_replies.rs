@@ -8,23 +8,23 @@ use std::{
 
 use crate::server::Server;
 
-const PATIENCE: Duration = Duration::from_secs(20);
+const TIMEOUT: Duration = Duration::from_secs(20);
 
 /// A connection to a server.
 #[derive(Debug)]
-pub struct Verbatim(BufReader<TcpStream>);
+pub struct RawConnection(BufReader<TcpStream>);
 
-impl Verbatim {
+impl RawConnection {
     /// Connects.
     #[must_use]
-    pub fn to(server: &Server) -> Self {
+    pub fn connect(server: &Server) -> Self {
         let stream = TcpStream::connect((Ipv4Addr::LOCALHOST, server.port)).unwrap();
-        stream.set_read_timeout(Some(PATIENCE)).unwrap();
+        stream.set_read_timeout(Some(TIMEOUT)).unwrap();
         Self(BufReader::new(stream))
     }
 
     /// Sends a request and reads nothing.
-    pub fn say(&mut self, args: &[&str]) {
+    pub fn send(&mut self, args: &[&str]) {
         let mut request = format!("*{}\r\n", args.len());
         for arg in args {
             request.push_str(&format!("${}\r\n{arg}\r\n", arg.len()));
@@ -70,16 +70,16 @@ impl Verbatim {
     }
 
     /// A request and its reply.
-    pub fn ask(&mut self, args: &[&str]) -> String {
-        self.say(args);
+    pub fn query(&mut self, args: &[&str]) -> String {
+        self.send(args);
         self.value()
     }
 
     /// Connects as a replica and skips the snapshot, so that the replication stream can be read.
     #[must_use]
-    pub fn follow(server: &Server) -> Self {
-        let mut wire = Self::to(server);
-        wire.say(&["PSYNC", "?", "-1"]);
+    pub fn connect_as_replica(server: &Server) -> Self {
+        let mut wire = Self::connect(server);
+        wire.send(&["PSYNC", "?", "-1"]);
         let mut heads = Vec::new();
         while heads.len() < 2 {
             // Empty lines keep the link alive while the snapshot is made.
@@ -87,7 +87,7 @@ impl Verbatim {
         }
         let len: usize = heads[1].trim_start_matches('$').parse().unwrap();
         drop(wire.bytes(len));
-        wire.say(&["REPLCONF", "ACK", "0"]);
+        wire.send(&["REPLCONF", "ACK", "0"]);
         wire
     }
 

@@ -14,7 +14,7 @@ use crate::{
     wire,
 };
 
-const PATIENCE: Duration = Duration::from_secs(60);
+const TIMEOUT: Duration = Duration::from_secs(60);
 
 /// The configuration of a sentinel.
 #[derive(Clone, Debug)]
@@ -33,7 +33,7 @@ pub struct MonitorConfig {
 #[derive(Debug)]
 pub struct Sentinel {
     /// Which program it is.
-    pub make: ServerKind,
+    pub kind: ServerKind,
     /// Its port.
     pub port: u16,
     /// Where its file is.
@@ -57,7 +57,7 @@ impl Sentinel {
         );
         fs::write(folder.join("sentinel.conf"), text).unwrap();
         let process = spawn(make, port, &folder);
-        let sentinel = Self { make, port, folder, process };
+        let sentinel = Self { kind: make, port, folder, process };
         sentinel.await_answer();
         sentinel
     }
@@ -65,7 +65,7 @@ impl Sentinel {
     /// Starts it again from its file.
     pub fn restart(&mut self) {
         self.process.kill();
-        self.process = spawn(self.make, self.port, &self.folder);
+        self.process = spawn(self.kind, self.port, &self.folder);
         self.await_answer();
     }
 
@@ -85,28 +85,29 @@ impl Sentinel {
     }
 
     fn await_answer(&self) {
-        wait_for("the sentinel answers", PATIENCE, || {
-            self.ask(&["PING"]).contains("PONG").then_some(())
+        wait_for("the sentinel answers", TIMEOUT, || {
+            self.cli(&["PING"]).contains("PONG").then_some(())
         });
     }
 
     /// What it answers, as `redis-cli` prints it.
     #[must_use]
-    pub fn ask(&self, args: &[&str]) -> String {
+    pub fn cli(&self, args: &[&str]) -> String {
         redis_cli(&[&["-p", &self.port.to_string()], args].concat())
     }
 
     /// The master's port, as the sentinel reports it to clients.
     #[must_use]
     pub fn master(&self) -> Option<u16> {
-        let output = wire::report(self.port, &["SENTINEL", "get-master-addr-by-name", "master"]);
+        let output =
+            wire::query_once(self.port, &["SENTINEL", "get-master-addr-by-name", "master"]);
         output.lines().last()?.parse().ok()
     }
 
     /// A field of `SENTINEL MASTER`.
     #[must_use]
     pub fn field(&self, name: &str) -> Option<String> {
-        let output = wire::report(self.port, &["SENTINEL", "master", "master"]);
+        let output = wire::query_once(self.port, &["SENTINEL", "master", "master"]);
         output.lines().skip_while(|line| *line != name).nth(1).map(str::to_owned)
     }
 
@@ -116,9 +117,9 @@ impl Sentinel {
     /// A sentinel that still mistakes a replica for a master would reconfigure it, even during a
     /// failover.
     #[must_use]
-    pub fn is_content(&self, replicas: usize, others: usize) -> bool {
+    pub fn sees_all_healthy(&self, replicas: usize, others: usize) -> bool {
         let counts = |what: &str, wanted: &[[&str; 2]], count: usize| {
-            let output = wire::report(self.port, &["SENTINEL", what, "master"]);
+            let output = wire::query_once(self.port, &["SENTINEL", what, "master"]);
             let lines: Vec<&str> = output.lines().collect();
             let has = |pair: &[&str; 2]| lines.windows(2).filter(|two| *two == pair).count();
             wanted.iter().all(|pair| has(pair) == count)
@@ -172,7 +173,7 @@ pub fn follow(all: &[Server], port: u16) {
         assert_eq!(output.trim(), "OK");
     }
     for replica in &all[1..] {
-        wait_for("the replica is in step", PATIENCE, || {
+        wait_for("the replica is in step", TIMEOUT, || {
             (replica.info("master_link_status")? == "up").then_some(())
         });
     }

@@ -55,7 +55,7 @@ impl ServerKind {
 #[derive(Debug)]
 pub struct Server {
     /// Which program it is.
-    pub make: ServerKind,
+    pub kind: ServerKind,
     /// Its data port.
     pub port: u16,
     /// Where its `nodes.conf` and its dump are.
@@ -72,7 +72,7 @@ impl Server {
         fs::create_dir_all(&folder).unwrap();
         let directives: Vec<String> = directives.iter().map(|&word| word.to_owned()).collect();
         let process = spawn(make, port, &folder, &directives);
-        let mut server = Self { make, port, folder, directives, process };
+        let mut server = Self { kind: make, port, folder, directives, process };
         server.await_port();
         server
     }
@@ -106,7 +106,7 @@ impl Server {
     /// Starts it again from its folder.
     pub fn restart(&mut self) {
         self.process.kill();
-        self.process = spawn(self.make, self.port, &self.folder, &self.directives);
+        self.process = spawn(self.kind, self.port, &self.folder, &self.directives);
         self.await_port();
     }
 
@@ -153,7 +153,7 @@ impl Server {
     /// A field of `INFO`.
     #[must_use]
     pub fn info(&self, field: &str) -> Option<String> {
-        let text = wire::report(self.port, &["INFO"]);
+        let text = wire::query_once(self.port, &["INFO"]);
         let value = text.lines().find_map(|line| line.strip_prefix(field)?.strip_prefix(':'));
         value.map(|value| value.trim().to_owned())
     }
@@ -161,7 +161,7 @@ impl Server {
     fn await_port(&mut self) {
         let (port, process) = (self.port, &mut self.process);
         wait_for("the node accepts connections", Duration::from_secs(20), || {
-            if let Some(status) = process.ended() {
+            if let Some(status) = process.exit_status() {
                 panic!("{} ended with {status}", process.name());
             }
             TcpStream::connect((Ipv4Addr::LOCALHOST, port)).ok()

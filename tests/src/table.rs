@@ -15,11 +15,11 @@ pub struct Row {
     /// The commands as printed, without prompts.
     pub commands: Vec<String>,
     /// A replacement for commands that cannot be typed as printed.
-    pub instead: Option<String>,
+    pub replacement: Option<String>,
     /// The expected output, in order.
-    pub seen: Vec<String>,
+    pub expected: Vec<String>,
     /// Why they are not typed.
-    pub left_out: Option<String>,
+    pub skip_reason: Option<String>,
 }
 
 /// Reads the table.
@@ -40,11 +40,11 @@ pub fn read(table: &str) -> Vec<Row> {
         if let Some(command) = line.strip_prefix("    ") {
             row.commands.push(command.to_owned());
         } else if let Some(instead) = line.strip_prefix("  ~ ") {
-            row.instead = Some(instead.to_owned());
+            row.replacement = Some(instead.to_owned());
         } else if let Some(words) = line.strip_prefix("  > ") {
-            row.seen.push(words.to_owned());
+            row.expected.push(words.to_owned());
         } else if let Some(why) = line.strip_prefix("  ! ") {
-            row.left_out = Some(why.to_owned());
+            row.skip_reason = Some(why.to_owned());
         } else {
             panic!("{location}: neither step nor command: {line}");
         }
@@ -62,14 +62,14 @@ fn parse_header(line: &str) -> Option<Row> {
         lines: (first.parse().ok()?, last.parse().ok()?),
         step: step.trim().to_owned(),
         commands: Vec::new(),
-        instead: None,
-        seen: Vec::new(),
-        left_out: None,
+        replacement: None,
+        expected: Vec::new(),
+        skip_reason: None,
     })
 }
 
 /// Panics unless `whole` contains `parts` in this order.
-pub fn assert_seen(step: &str, whole: &str, parts: &[String]) {
+pub fn assert_contains_in_order(step: &str, whole: &str, parts: &[String]) {
     let mut rest = whole;
     for part in parts {
         let Some(at) = rest.find(part.as_str()) else {
@@ -90,8 +90,8 @@ mod tests {
         assert_eq!(rows.len(), 2);
         assert_eq!((rows[0].text, rows[0].lines, rows[0].step.as_str()), (2, (5, 6), "go on"));
         assert_eq!(rows[0].commands, ["a b", "c"]);
-        assert_eq!(rows[0].instead.as_deref(), Some("d "));
-        assert_eq!(rows[0].seen, ["e: "]);
-        assert_eq!(rows[1].left_out.as_deref(), Some("f"));
+        assert_eq!(rows[0].replacement.as_deref(), Some("d "));
+        assert_eq!(rows[0].expected, ["e: "]);
+        assert_eq!(rows[1].skip_reason.as_deref(), Some("f"));
     }
 }

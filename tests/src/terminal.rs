@@ -57,7 +57,7 @@ impl Terminal {
     }
 
     /// Waits for `text` in the unread output, and returns the output up to its end.
-    pub fn await_words(&mut self, text: &str) -> String {
+    pub fn await_text(&mut self, text: &str) -> String {
         let (transcript, read, child) = (&self.transcript, &mut self.read, &mut self.child);
         wait_for(&format!("the terminal shows {text:?}"), self.timeout, || {
             let has_ended = child.try_wait().unwrap().is_some();
@@ -74,7 +74,7 @@ impl Terminal {
     }
 
     /// Types a line.
-    pub fn say(&mut self, line: &str) {
+    pub fn type_line(&mut self, line: &str) {
         self.press(&format!("{line}\n"));
     }
 

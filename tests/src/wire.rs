@@ -20,23 +20,25 @@ impl Wire {
     pub fn open(port: u16) -> Self {
         let stream = TcpStream::connect((Ipv4Addr::LOCALHOST, port)).unwrap();
         stream.set_nodelay(true).unwrap();
-        Self::of(stream)
+        Self::new(stream)
     }
 
     /// Wraps a connected stream.
     #[must_use]
-    pub const fn of(stream: TcpStream) -> Self {
+    pub const fn new(stream: TcpStream) -> Self {
         Self { stream, write_buffer: Vec::new(), read_buffer: Vec::new(), at: 0 }
     }
 
     /// Sends one command and waits for its answer.
-    pub fn ask(&mut self, args: &[&str]) -> String {
-        self.say(args);
-        self.send().and_then(|()| self.answer()).unwrap_or_else(|error| panic!("{args:?}: {error}"))
+    pub fn query(&mut self, args: &[&str]) -> String {
+        self.queue(args);
+        self.send()
+            .and_then(|()| self.read_reply())
+            .unwrap_or_else(|error| panic!("{args:?}: {error}"))
     }
 
     /// Adds a command to what is sent next.
-    pub fn say(&mut self, args: &[&str]) {
+    pub fn queue(&mut self, args: &[&str]) {
         write!(self.write_buffer, "*{}\r\n", args.len()).unwrap();
         for arg in args {
             write!(self.write_buffer, "${}\r\n{arg}\r\n", arg.len()).unwrap();
@@ -83,7 +85,7 @@ impl Wire {
     ///
     /// # Errors
     /// The connection is gone.
-    pub fn answer(&mut self) -> io::Result<String> {
+    pub fn read_reply(&mut self) -> io::Result<String> {
         let line = self.line()?;
         let number = || line[1..].parse::<i64>().unwrap_or(-1);
         match line.as_bytes()[0] {
@@ -101,7 +103,7 @@ impl Wire {
                 let mut text = line.clone();
                 for _ in 0..number() {
                     text.push('\n');
-                    text.push_str(&self.answer()?);
+                    text.push_str(&self.read_reply()?);
                 }
                 Ok(text)
             }
@@ -110,17 +112,17 @@ impl Wire {
     }
 }
 
-/// Sends one command on a new connection. Returns the reply as [`Wire::answer`] does, or an empty
+/// Sends one command on a new connection. Returns the reply as [`Wire::read_reply`] does, or an empty
 /// string.
 ///
 /// For polling, where starting `redis-cli` each time would be slow.
 #[must_use]
-pub fn report(port: u16, args: &[&str]) -> String {
+pub fn query_once(port: u16, args: &[&str]) -> String {
     let ask = || {
-        let mut wire = Wire::of(TcpStream::connect((Ipv4Addr::LOCALHOST, port))?);
-        wire.say(args);
+        let mut wire = Wire::new(TcpStream::connect((Ipv4Addr::LOCALHOST, port))?);
+        wire.queue(args);
         wire.send()?;
-        wire.answer()
+        wire.read_reply()
     };
     ask().unwrap_or_default()
 }

@@ -42,8 +42,8 @@ fn through_a_failover(make: ServerKind) {
     // Kill the node that `attach` was started with.
     let first = cluster.servers[0].port;
     let witness = cluster.servers[1].port;
-    drop(cluster.at(witness).cli(&["CONFIG", "RESETSTAT"]));
-    let attached = Attached::to(first);
+    drop(cluster.server(witness).cli(&["CONFIG", "RESETSTAT"]));
+    let attached = Attached::start(first);
     let id = wait_for("all six have answered", PATIENCE, || {
         let all = attached.state();
         let is_whole = listed(&all).iter().filter(|node| node["answers"] == true).count() == 6;
@@ -52,7 +52,7 @@ fn through_a_failover(make: ServerKind) {
     await_same_view(&mut cluster, &attached);
     await_state(&attached, "up");
 
-    cluster.at(first).kill();
+    cluster.server(first).kill();
     wait_for("its silence is told", PATIENCE, || told(&attached, "silent", &id).then_some(()));
     let successor = wait_for("its replica takes over", PATIENCE, || {
         let state = attached.state();
@@ -69,7 +69,7 @@ fn through_a_failover(make: ServerKind) {
     assert_eq!((&gone["answers"], &gone["silence"]), (&false.into(), &"nobody".into()));
     assert!(last["now_ms"].as_u64().unwrap() - gone["at_ms"].as_u64().unwrap() > 1000, "its age");
 
-    cluster.at(first).restart();
+    cluster.server(first).restart();
     wait_for("its return is told", PATIENCE, || {
         let news = attached.state()["news"].clone();
         let follows = |piece: &Value| {
@@ -81,7 +81,7 @@ fn through_a_failover(make: ServerKind) {
     });
     assert!(told(&attached, "answers", &id));
     await_same_view(&mut cluster, &attached);
-    assert_read_only(cluster.at(witness));
+    assert_read_only(cluster.server(witness));
 }
 
 /// Waits until the page is told this state, and it is the last one that the terminal has printed.
@@ -203,14 +203,14 @@ fn a_failure_to_attach_comes_with_advice() {
     assert!(say(&["127.0.0.1:x"]).contains("is not an address"));
 
     // With the password, a node that knows nobody is shown as it is.
-    let mut attached = Attached::with(locked, ports::free(), &["-a", "secret"]);
+    let mut attached = Attached::start_with(locked, ports::free(), &["-a", "secret"]);
     assert_eq!(listed(&attached.state()).len(), 1);
     assert!(attached.process.log().starts_with("DOWN now"), "{}", attached.process.log());
     assert!(!attached.state().to_string().contains("secret"));
     // A foreign `Host` header is refused, against DNS rebinding.
-    assert!(attached.ask("evil.example", "/attach.json").starts_with("HTTP/1.1 403"));
+    assert!(attached.get("evil.example", "/attach.json").starts_with("HTTP/1.1 403"));
     attached.process.signal("INT");
-    let status = wait_for("Ctrl-C ends it", PATIENCE, || attached.process.ended());
+    let status = wait_for("Ctrl-C ends it", PATIENCE, || attached.process.exit_status());
     assert!(status.success());
 }
 

@@ -135,10 +135,10 @@ fn session(cli_folder: &CliFolder, server: &mut Server) -> String {
     command.args(["--ctty", "redis-cli", "-p", &port.to_string()]);
     let mut terminal = Terminal::open(&mut command, PATIENCE);
     let here = format!("127.0.0.1:{port}");
-    let mut shown = terminal.await_words(&format!("{here}> "));
+    let mut shown = terminal.await_text(&format!("{here}> "));
     let mut say = |line: &str, prompt: &str| {
-        terminal.say(line);
-        shown.push_str(&terminal.await_words(&format!("{prompt}> ")));
+        terminal.type_line(line);
+        shown.push_str(&terminal.await_text(&format!("{prompt}> ")));
     };
     for line in [
         "SET a 'x y'",
@@ -164,11 +164,11 @@ fn session(cli_folder: &CliFolder, server: &mut Server) -> String {
     say("SELECT 0", &here);
     say("connect localhost 1", "not connected");
     say(&format!("connect 127.0.0.1 {port}"), &here);
-    terminal.say("SUBSCRIBE news");
-    shown.push_str(&terminal.await_words("(integer) 1\r\n"));
+    terminal.type_line("SUBSCRIBE news");
+    shown.push_str(&terminal.await_text("(integer) 1\r\n"));
     terminal.press("\x03");
-    shown.push_str(&terminal.await_words(&format!("{here}> ")));
-    terminal.say("quit");
+    shown.push_str(&terminal.await_text(&format!("{here}> ")));
+    terminal.type_line("quit");
     let (status, rest) = terminal.await_end();
     assert!(status.success());
     shown + &rest
@@ -201,8 +201,8 @@ fn questions(cli_folder: &CliFolder, at: &str, names: &[String; 3]) -> String {
         ("Source node #2: ", "done"),
         ("reshard plan (yes/no)? ", "no"),
     ] {
-        shown.push_str(&terminal.await_words(question));
-        terminal.say(answer);
+        shown.push_str(&terminal.await_text(question));
+        terminal.type_line(answer);
     }
     let (status, rest) = terminal.await_end();
     format!("{shown}{rest}{status}")
@@ -280,18 +280,18 @@ fn tab_completion_and_history_work() {
     let mut command = cli_folder.command("env", server.port);
     command.args(["TERM=xterm", "redis-cli", "-p", &server.port.to_string()]);
     let mut terminal = Terminal::open(&mut command, PATIENCE);
-    terminal.await_words("> ");
+    terminal.await_text("> ");
     terminal.press("ech\t");
-    terminal.await_words("ECHO");
+    terminal.await_text("ECHO");
     terminal.press(" one\r");
-    terminal.await_words("\"one\"");
-    terminal.await_words("> ");
+    terminal.await_text("\"one\"");
+    terminal.await_text("> ");
     // The key with the arrow upwards.
     terminal.press("\x1b[A");
-    terminal.await_words("ECHO one");
+    terminal.await_text("ECHO one");
     terminal.press("two\r");
-    terminal.await_words("\"onetwo\"");
-    terminal.await_words("> ");
+    terminal.await_text("\"onetwo\"");
+    terminal.await_text("> ");
     // Ctrl-D
     terminal.press("\x04");
     assert!(terminal.await_end().0.success());

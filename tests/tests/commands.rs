@@ -13,7 +13,7 @@ use slotscope_core::rng::{Rng, Seed};
 use slotscope_tests::{
     ports,
     process::wait_for,
-    raw_replies::Verbatim,
+    raw_replies::RawConnection,
     server::{Server, ServerKind},
 };
 
@@ -63,11 +63,11 @@ fn comparable(words: &[&str], reply: String) -> String {
 #[test]
 fn replies_are_the_same_word_for_word() {
     let (_folder, theirs, ours) = both();
-    let (mut theirs, mut ours) = (Verbatim::to(&theirs), Verbatim::to(&ours));
+    let (mut theirs, mut ours) = (RawConnection::connect(&theirs), RawConnection::connect(&ours));
     let mut differences = Vec::new();
     let mut compare = |words: &[&str]| {
-        let wanted = comparable(words, theirs.ask(words));
-        let got = comparable(words, ours.ask(words));
+        let wanted = comparable(words, theirs.query(words));
+        let got = comparable(words, ours.query(words));
         if wanted != got {
             differences.push(format!("{words:?}\n  redis {wanted}\n  ours  {got}"));
         }
@@ -167,24 +167,30 @@ fn every_data_command_does_the_same_in_a_cluster() {
     let ours = cluster_of_one(ServerKind::Slotscope, folder.path());
     let mut differences = Vec::new();
     for (seed, hello) in [(1, "2"), (2, "3"), (3, "2")] {
-        let (mut theirs, mut ours) = (Verbatim::to(&theirs), Verbatim::to(&ours));
+        let (mut theirs, mut ours) =
+            (RawConnection::connect(&theirs), RawConnection::connect(&ours));
         let mut rng = Rng::new(Seed::from_u64(seed));
         for wire in [&mut theirs, &mut ours] {
-            wire.ask(&["HELLO", hello]);
-            wire.ask(&["FLUSHALL"]);
+            wire.query(&["HELLO", hello]);
+            wire.query(&["FLUSHALL"]);
         }
         for step in 0..8000 {
             let words = workload::command(&mut rng);
             let words: Vec<&str> = words.iter().map(String::as_str).collect();
-            let wanted = comparable(&words, theirs.ask(&words));
-            let got = comparable(&words, ours.ask(&words));
+            let wanted = comparable(&words, theirs.query(&words));
+            let got = comparable(&words, ours.query(&words));
             if wanted != got {
                 let shown = words.join(" ");
                 differences.push(format!("{seed}/{step} {shown}\n  redis {wanted}\n  ours  {got}"));
             }
             if step % 500 == 499 {
                 let digest = ["DEBUG", "DIGEST"];
-                assert_eq!(ours.ask(&digest), theirs.ask(&digest), "{}", differences.join("\n"));
+                assert_eq!(
+                    ours.query(&digest),
+                    theirs.query(&digest),
+                    "{}",
+                    differences.join("\n")
+                );
             }
         }
     }
@@ -199,14 +205,14 @@ fn replicas_across_implementations_have_the_same_data() {
         let folder = tempfile::tempdir().unwrap();
         let debug = ["--enable-debug-command", "yes"];
         let master = Server::start(make, ports::free(), folder.path(), &debug);
-        let mut client = Verbatim::to(&master);
+        let mut client = RawConnection::connect(&master);
         let mut rng = Rng::new(Seed::from_u64(9));
-        let mut work = |client: &mut Verbatim| {
+        let mut work = |client: &mut RawConnection| {
             for _ in 0..3000 {
                 let words = workload::command(&mut rng);
-                client.ask(&words.iter().map(String::as_str).collect::<Vec<_>>());
+                client.query(&words.iter().map(String::as_str).collect::<Vec<_>>());
                 let taken = ["SPOP", workload::SETS[rng.index(workload::SETS.len())], "2"];
-                client.ask(&taken[..2 + rng.index(2)]);
+                client.query(&taken[..2 + rng.index(2)]);
             }
         };
         // One half comes as a snapshot, the other as a stream.
@@ -219,10 +225,11 @@ fn replicas_across_implementations_have_the_same_data() {
             (replica.info("master_link_status").as_deref() == Some("up")).then_some(())
         });
         work(&mut client);
-        client.ask(&["SET", "last", "1"]);
-        assert_eq!(client.ask(&["WAIT", "1", "20000"]), ":1");
+        client.query(&["SET", "last", "1"]);
+        assert_eq!(client.query(&["WAIT", "1", "20000"]), ":1");
         let digest = ["DEBUG", "DIGEST"];
-        let (wanted, got) = (client.ask(&digest), Verbatim::to(&replica).ask(&digest));
+        let (wanted, got) =
+            (client.query(&digest), RawConnection::connect(&replica).query(&digest));
         assert_eq!(got, wanted, "{other:?} following {make:?}");
     }
 }
@@ -257,11 +264,12 @@ fn the_replication_stream_is_the_same() {
     let told: Vec<Vec<String>> = [&theirs, &ours]
         .into_iter()
         .map(|server| {
-            let (mut feed, mut client) = (Verbatim::follow(server), Verbatim::to(server));
+            let (mut feed, mut client) =
+                (RawConnection::connect_as_replica(server), RawConnection::connect(server));
             for line in SCRIPT.split('|') {
-                client.ask(&line.split(' ').collect::<Vec<_>>());
+                client.query(&line.split(' ').collect::<Vec<_>>());
             }
-            client.ask(&["SET", "end", "1"]);
+            client.query(&["SET", "end", "1"]);
             feed.stream_until_end()
         })
         .collect();

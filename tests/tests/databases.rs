@@ -54,9 +54,9 @@ const SHAPES: [&str; 27] = [
 ];
 
 fn ask(wire: &mut Wire, words: &[&str]) -> String {
-    wire.say(words);
+    wire.queue(words);
     wire.send().unwrap();
-    wire.answer().unwrap()
+    wire.read_reply().unwrap()
 }
 
 fn random(rng: &mut Rng) -> Vec<&'static str> {
@@ -125,7 +125,7 @@ fn blocking_and_notifications_are_per_database() {
         let [mut waits, mut other, mut listens] = [(); 3].map(|()| Wire::open(server.port));
         ask(&mut listens, &["PSUBSCRIBE", "*"]);
         ask(&mut waits, &["SELECT", "3"]);
-        waits.say(&["BLPOP", "l", "30"]);
+        waits.queue(&["BLPOP", "l", "30"]);
         waits.send().unwrap();
         wait_for("it waits", PATIENCE, || {
             (server.info("blocked_clients").as_deref() == Some("1")).then_some(())
@@ -136,11 +136,11 @@ fn blocking_and_notifications_are_per_database() {
         assert_eq!(ask(&mut other, &["RPUSH", "l", "five"]), ":1", "{make:?}");
         assert_eq!(server.info("blocked_clients").as_deref(), Some("1"), "{make:?}");
         assert_eq!(ask(&mut other, &["SWAPDB", "3", "5"]), "+OK", "{make:?}");
-        assert_eq!(waits.answer().unwrap(), "*2\nl\nfive", "{make:?}");
+        assert_eq!(waits.read_reply().unwrap(), "*2\nl\nfive", "{make:?}");
         assert_eq!(ask(&mut other, &["EXISTS", "l"]), ":0", "{make:?}: that was the last one");
         let mut heard = Vec::new();
         while heard.len() < 4 {
-            let message = listens.answer().unwrap();
+            let message = listens.read_reply().unwrap();
             heard.extend(message.contains("keyspace@").then_some(message));
         }
         let wanted = [("0", "rpush"), ("5", "rpush"), ("3", "lpop"), ("3", "del")]
@@ -217,14 +217,14 @@ fn files_keep_the_database_of_a_key() {
             }
             let written = digest(&server);
             assert_eq!(server.cli(&["SHUTDOWN", "NOSAVE"]).trim(), "");
-            wait_for("the process has ended", PATIENCE, || server.process().ended());
-            let from = server.make;
-            server.make = if from == Redis { Slotscope } else { Redis };
+            wait_for("the process has ended", PATIENCE, || server.process().exit_status());
+            let from = server.kind;
+            server.kind = if from == Redis { Slotscope } else { Redis };
             server.restart();
             wait_for("it has loaded its files", PATIENCE, || {
                 (server.cli(&["PING"]).trim() == "PONG").then_some(())
             });
-            assert_eq!(digest(&server), written, "of {from:?}, read by {:?}", server.make);
+            assert_eq!(digest(&server), written, "of {from:?}, read by {:?}", server.kind);
         }
     }
 }

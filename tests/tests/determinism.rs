@@ -46,7 +46,7 @@ fn one_run_everywhere() {
     assert_eq!(here, release, "debug and release");
 
     let module = browser::base64(&fs::read(paths::probe_wasm()).unwrap());
-    browser::drive("determinism", &browser::DESK, move |page| async move {
+    browser::drive("determinism", &browser::DESKTOP, move |page| async move {
         page.goto("about:blank").await;
         let mut wasm = Vec::new();
         for seed in SEEDS {

@@ -54,7 +54,7 @@ fn wins_with_a_vote_that_is_on_no_disk(guard: &str) -> bool {
         Command::new("prlimit").args(["--pid", &voter.pid().to_string(), "--fsize=0:"]).status();
     assert!(full.unwrap().success(), "prlimit is installed, and may do that");
     assert_eq!(replica.cli(&["CLUSTER", "FAILOVER", "FORCE"]).trim(), "OK");
-    wait_for("a voter that cannot remember ends", PATIENCE, || voter.ended());
+    wait_for("a voter that cannot remember ends", PATIENCE, || voter.exit_status());
     let file = fs::read_to_string(own.path().join("nodes.conf")).unwrap();
     assert!(file.contains("lastVoteEpoch 0"), "{file}");
     wait_for("the election is over", PATIENCE, || {
@@ -86,10 +86,10 @@ fn confirms_a_write_that_is_on_no_disk(guard: &str) -> bool {
     let mut server = start_with_size_limit(port, folder.path(), 16, &on);
     wait_for("it writes", PATIENCE, || (ask(port, &["SET", "small", "1"]) == "+OK").then_some(()));
     let mut wire = Wire::open(port);
-    wire.say(&["SET", "large", &"x".repeat(20_000)]);
+    wire.queue(&["SET", "large", &"x".repeat(20_000)]);
     wire.send().unwrap();
-    let answer = wire.answer();
-    wait_for("it has ended", PATIENCE, || server.ended());
+    let answer = wire.read_reply();
+    wait_for("it has ended", PATIENCE, || server.exit_status());
     let log = fs::read(folder.path().join("appendonlydir/appendonly.aof.1.incr.aof")).unwrap();
     assert!(log.len() < 20_000);
     answer.is_ok_and(|answer| answer == "+OK")

@@ -67,7 +67,7 @@ impl Fixture {
     fn copy(&self, name: &str) -> String {
         let copy = self.folder.path().join("drill");
         fs::create_dir(&copy).unwrap();
-        for (file, text) in Folder::named(name).unwrap().files {
+        for (file, text) in Folder::find(name).unwrap().files {
             let short_validity =
                 "config cluster-replica-validity-factor 1\nconfig repl-ping-replica-period 1\n";
             let head = if file == "plan.txt" && name == "08" { short_validity } else { "" };
@@ -78,16 +78,16 @@ impl Fixture {
 
     /// The lines of a run file. Each is followed by the time that it takes in the simulator.
     fn lines(&self, name: &str, file: &str) -> String {
-        let folder = Folder::named(name).unwrap();
+        let folder = Folder::find(name).unwrap();
         let path = paths::root().join("tutorial/drills").join(&folder.id).join(file);
         let variant = Variant { first_port: Some(self.port), ..Variant::default() };
-        let text = Drill::recast(&folder, &variant, &fs::read_to_string(path).unwrap());
+        let text = Drill::remap_ports(&folder, &variant, &fs::read_to_string(path).unwrap());
         let line = |step| match step {
             Step::Line(line) => format!("{line}\nwait 5s\n"),
             Step::Wait(ms) => format!("wait {ms}ms\n"),
             Step::Hint | Step::Stage => String::new(),
         };
-        Step::read_all(&text).unwrap().into_iter().map(line).collect()
+        Step::parse_all(&text).unwrap().into_iter().map(line).collect()
     }
 
     fn play(self, name: &str, kind: ServerKind, lines: &str) -> Run {
@@ -159,7 +159,7 @@ fn verdict_section(printed: &str) -> &str {
 /// The impact of the second fault in the verdict.
 fn second_fault(printed: &str) -> &str {
     verdict_section(printed)
-        .split_once(&format!("{}: ", MESSAGES.say("same-blow")))
+        .split_once(&format!("{}: ", MESSAGES.text("same-blow")))
         .map_or("", |(_, cost)| cost)
 }
 
@@ -192,7 +192,7 @@ fn five_drills_are_repaired_on_both_servers_and_a_partial_repair_is_caught() {
     // The simulation that follows the verdict takes as much CPU time as the drill itself, so one is enough.
     wait_for("all are judged", TIMEOUT, || {
         let is_judged = |run: &mut Run| {
-            if run.printed().contains(&MESSAGES.say("real-removed")) {
+            if run.printed().contains(&MESSAGES.text("real-removed")) {
                 run.end();
             }
             run.child.try_wait().unwrap().is_some()
@@ -202,7 +202,7 @@ fn five_drills_are_repaired_on_both_servers_and_a_partial_repair_is_caught() {
     for (run, symptom) in &runs {
         let printed = run.printed();
         assert!(
-            printed.contains(&MESSAGES.say("real-removed")) && run.fixture.is_clean(),
+            printed.contains(&MESSAGES.text("real-removed")) && run.fixture.is_clean(),
             "{printed}"
         );
         let (before, _) = printed.split_once("The alert is closed").unwrap();
@@ -235,9 +235,12 @@ fn five_drills_are_repaired_on_both_servers_and_a_partial_repair_is_caught() {
         assert!(second_fault(&printed).starts_with(|ch: char| ch.is_ascii_digit()), "{printed}");
     }
     let printed = half.finish();
-    assert!(verdict_section(&printed).starts_with(&Verdict::Rings.say(MESSAGES)), "{printed}");
-    assert!(second_fault(&printed).starts_with(&MESSAGES.say("stays-down")), "{printed}");
-    let (_, effects) = printed.split_once(&MESSAGES.say("head-prices")).unwrap();
+    assert!(
+        verdict_section(&printed).starts_with(&Verdict::Unresolved.label(MESSAGES)),
+        "{printed}"
+    );
+    assert!(second_fault(&printed).starts_with(&MESSAGES.text("stays-down")), "{printed}");
+    let (_, effects) = printed.split_once(&MESSAGES.text("head-prices")).unwrap();
     assert!(
         effects.contains("CONFIG SET masterauth ''") && effects.contains("#/drills/01?run="),
         "{printed}"
@@ -249,7 +252,7 @@ fn a_replay_translates_commands_or_explains_why_it_cannot() {
     let play = |name: &str, program: PathBuf, lines: &str| {
         let fixture = Fixture::new();
         let variant = Variant { first_port: Some(fixture.port), ..Variant::default() };
-        let lines = Drill::recast(&Folder::named(name).unwrap(), &variant, lines);
+        let lines = Drill::remap_ports(&Folder::find(name).unwrap(), &variant, lines);
         fixture.play_on(name, Some(program), &lines)
     };
     let repair = "redis-cli -p 7005 config set primaryauth ''\nredis-cli -p 7005 config rewrite\n";
@@ -265,12 +268,12 @@ fn a_replay_translates_commands_or_explains_why_it_cannot() {
     ];
     let [translated, refused, stranded] = runs.each_mut().map(Run::finish);
     assert!(translated.contains("In the simulation: Quiet night"), "{translated}");
-    let (real, simulated) = translated.split_once(&MESSAGES.say("real-simulated-times")).unwrap();
+    let (real, simulated) = translated.split_once(&MESSAGES.text("real-simulated-times")).unwrap();
     assert!(real.contains("config set primaryauth ''`"), "{translated}");
     assert!(simulated.contains("config set masterauth ''`: Without it"), "{translated}");
     assert!(refused.contains("do not understand this line: `redis-cli"), "{refused}");
     assert!(!refused.contains("In the simulation") && !refused.contains("?run="), "{refused}");
-    assert!(verdict_section(&stranded).starts_with(&Verdict::Lost.say(MESSAGES)), "{stranded}");
+    assert!(verdict_section(&stranded).starts_with(&Verdict::Lost.label(MESSAGES)), "{stranded}");
     assert!(verdict_section(&stranded).contains("keys are orphaned on"), "{stranded}");
 }
 
@@ -295,7 +298,10 @@ fn the_good_runs_keep_every_key_on_redis_8_and_the_blind_restart_does_not() {
                 && !verdict_section(&printed).contains("orphaned"),
             "{printed}"
         );
-        assert!(!verdict_section(&printed).starts_with(&Verdict::Rings.say(MESSAGES)), "{printed}");
+        assert!(
+            !verdict_section(&printed).starts_with(&Verdict::Unresolved.label(MESSAGES)),
+            "{printed}"
+        );
     }
     assert!(verdict_section(&blind).contains("confirmed writes are gone"), "{blind}");
 }
@@ -397,24 +403,24 @@ fn at_a_terminal_ctrl_c_ends_a_command_and_not_the_drill() {
     let mut session = Command::new("setsid");
     session.arg("--ctty").arg(paths::slotscope());
     let mut terminal = Terminal::open(&mut fixture.drill(session, "05"), TIMEOUT);
-    terminal.await_words("may be hit again");
-    terminal.await_words("00:0");
+    terminal.await_text("may be hit again");
+    terminal.await_text("00:0");
     let mut answers = |line: &str, expected: &str| {
-        terminal.await_words(" $ ");
-        terminal.say(line);
-        terminal.await_words(expected);
+        terminal.await_text(" $ ");
+        terminal.type_line(line);
+        terminal.await_text(expected);
     };
     answers("mine", "my own");
     answers("alert", "Restart all six servers");
     answers("jobs", "No scheduled jobs");
     answers(&format!("redis-cli -p {} -r -1 -i 1 PING", fixture.port), "PONG");
     terminal.press("\x03");
-    terminal.await_words(" $ ");
-    terminal.say("app");
-    terminal.await_words("writes OK");
-    terminal.await_words(" $ ");
-    terminal.say("repaired");
-    terminal.await_words("Not restarted yet");
+    terminal.await_text(" $ ");
+    terminal.type_line("app");
+    terminal.await_text("writes OK");
+    terminal.await_text(" $ ");
+    terminal.type_line("repaired");
+    terminal.await_text("Not restarted yet");
     let (status, printed) = terminal.await_end();
     assert!(status.success() && fixture.is_clean(), "{printed}");
 }

@@ -39,8 +39,8 @@ fn loaded(server: &Server) {
 /// Starts another kind of server in the same folder.
 fn hand_over(server: &mut Server, to: ServerKind) {
     assert_eq!(server.cli(&["SHUTDOWN"]).trim(), "");
-    wait_for("the process has ended", PATIENCE, || server.process().ended());
-    server.make = to;
+    wait_for("the process has ended", PATIENCE, || server.process().exit_status());
+    server.kind = to;
     server.restart();
     loaded(server);
 }
@@ -113,10 +113,10 @@ fn answers(server: &Server, commands: impl Iterator<Item = Vec<String>>) -> Vec<
     let commands: Vec<Vec<String>> = commands.collect();
     for batch in commands.chunks(100) {
         for words in batch {
-            wire.say(&words.iter().map(String::as_str).collect::<Vec<_>>());
+            wire.queue(&words.iter().map(String::as_str).collect::<Vec<_>>());
         }
         wire.send().unwrap();
-        all.extend(batch.iter().map(|_| wire.answer().unwrap()));
+        all.extend(batch.iter().map(|_| wire.read_reply().unwrap()));
     }
     all
 }
@@ -160,7 +160,7 @@ fn logs_are_exchanged(first: ServerKind, second: ServerKind, preamble: &str) {
             assert_eq!(server.cli(&["SET", "behind", &round.to_string()]).trim(), "OK");
         }
         let written = content(&server);
-        let from = server.make;
+        let from = server.kind;
         let to = if from == first { second } else { first };
         hand_over(&mut server, to);
         same(&written, &content(&server), &format!("of {from:?}, read by {to:?}"));
@@ -187,7 +187,7 @@ fn snapshots_are_exchanged_with_redis() {
             assert_eq!(server.cli(&["SAVE"]).trim(), "OK");
             check("redis-check-rdb", &server.folder.join("dump.rdb"));
             let written = content(&server);
-            let to = if server.make == first { second } else { first };
+            let to = if server.kind == first { second } else { first };
             hand_over(&mut server, to);
             same(&written, &content(&server), &format!("read by {to:?}"));
         }
@@ -216,7 +216,7 @@ fn refuses(server: &mut Server, directives: &[&str], words: &[&str]) {
     command.args(["server", "--port", &server.port.to_string(), "--dir"]);
     command.arg(&server.folder).args(directives);
     let mut process = Process::spawn("refusing", &mut command, &server.folder);
-    let status = wait_for("it ends", PATIENCE, || process.ended());
+    let status = wait_for("it ends", PATIENCE, || process.exit_status());
     assert!(!status.success());
     let log = process.log();
     for word in words {
@@ -235,7 +235,7 @@ fn damage_stops_the_start_and_changes_nothing() {
     rewrite(&server);
     fill(&server, 1);
     assert_eq!(server.cli(&["SHUTDOWN", "NOSAVE"]).trim(), "");
-    wait_for("the process has ended", PATIENCE, || server.process().ended());
+    wait_for("the process has ended", PATIENCE, || server.process().exit_status());
     let dir = server.folder.join("appendonlydir");
     let (base, increment) =
         (dir.join("appendonly.aof.2.base.rdb"), dir.join("appendonly.aof.2.incr.aof"));
@@ -292,7 +292,7 @@ fn a_cut_tail_is_cut_off_as_redis_does() {
     let printed = server.cli_script("SET a 1\nSET b 2\nMULTI\nSET c 3\nSET d 4\nEXEC\n");
     assert_eq!(printed.lines().filter(|line| *line == "OK").count(), 5, "{printed}");
     assert_eq!(server.cli(&["SHUTDOWN", "NOSAVE"]).trim(), "");
-    wait_for("the process has ended", PATIENCE, || server.process().ended());
+    wait_for("the process has ended", PATIENCE, || server.process().exit_status());
     let increment = server.folder.join("appendonlydir/appendonly.aof.1.incr.aof");
     let whole = fs::read(&increment).unwrap();
     let multi = whole.windows(9).position(|bytes| bytes == b"$5\r\nMULTI").unwrap() - 4;
@@ -300,7 +300,7 @@ fn a_cut_tail_is_cut_off_as_redis_does() {
         let mut left = Vec::new();
         for make in [Slotscope, Redis] {
             fs::write(&increment, &whole[..end]).unwrap();
-            server.make = make;
+            server.kind = make;
             server.restart();
             loaded(&server);
             left.push((content(&server), fs::read(&increment).unwrap()));
@@ -382,7 +382,7 @@ fn clients_get_loading_errors_during_the_load() {
                 });
             }
             assert_eq!(server.cli(&["SHUTDOWN", "SAVE"]).trim(), "");
-            wait_for("the process has ended", PATIENCE, || server.process().ended());
+            wait_for("the process has ended", PATIENCE, || server.process().exit_status());
             server.restart();
             for words in [&["PING"][..], &["GET", "k1"], &["CONFIG", "SET", "appendonly", "no"]] {
                 let told = server.cli(words);

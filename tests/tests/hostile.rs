@@ -52,7 +52,7 @@ fn talk(port: u16, bytes: &[u8]) -> Vec<u8> {
 /// The node answers, has not ended, and has not grown by more than is allowed.
 fn assert_healthy(server: &mut Server, memory_before: u64) {
     assert_eq!(server.cli(&["PING"]).trim(), "PONG");
-    assert_eq!(server.process().ended(), None);
+    assert_eq!(server.process().exit_status(), None);
     let memory = server.process().memory();
     let grown = memory.saturating_sub(memory_before);
     println!("memory: {} MB before, {} MB now", memory_before >> 20, memory >> 20);
@@ -197,7 +197,7 @@ fn refused(folder: &Path, words: &[&str]) -> String {
     command.arg("server").args(words).current_dir(folder);
     let mut process = Process::spawn("refused", &mut command, folder);
     let status =
-        wait_for("the server refuses to start", Duration::from_secs(20), || process.ended());
+        wait_for("the server refuses to start", Duration::from_secs(20), || process.exit_status());
     let log = process.log();
     assert!(!status.success(), "it ended well:\n{log}");
     fs::remove_file(folder.join("refused.log")).unwrap();

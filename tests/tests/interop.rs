@@ -13,7 +13,7 @@ use redis::{Client, Connection};
 use slotscope_tests::{
     cluster::{Cluster, NodeLine, nodes},
     contents,
-    counting::{Ack, Counting},
+    counting::{Ack, CounterWorkload},
     process::wait_for,
     server::{Server, ServerKind, redis_cli},
 };
@@ -104,17 +104,17 @@ fn same_everywhere(cluster: &mut Cluster, step: &str) {
         let master = lines.iter().find(|line| line.id == *master).unwrap();
         let at = |port: u16| cluster.servers.iter().find(|server| server.port == port).unwrap();
         let (master, replica) = (at(master.port), at(replica.port));
-        let is_mixed = master.make != replica.make || ServerKind::under_test() == ServerKind::Redis;
+        let is_mixed = master.kind != replica.kind || ServerKind::under_test() == ServerKind::Redis;
         assert!(is_mixed, "each make replicates the other: {lines:#?}");
         let keys = contents::assert_same(master, replica, PATIENCE);
-        println!("{step}: {:?} and {:?} agree on {keys} keys", master.make, replica.make);
+        println!("{step}: {:?} and {:?} agree on {keys} keys", master.kind, replica.kind);
         pairs += 1;
     }
     assert_eq!(pairs, 3, "{lines:#?}");
 }
 
 fn make(cluster: &mut Cluster, port: u16) -> ServerKind {
-    cluster.at(port).make
+    cluster.server(port).kind
 }
 
 fn line_of(cluster: &Cluster, port: u16) -> NodeLine {
@@ -123,9 +123,9 @@ fn line_of(cluster: &Cluster, port: u16) -> NodeLine {
     line.unwrap_or_else(|| panic!("{port} is unknown: {lines:#?}"))
 }
 
-fn app(cluster: &Cluster) -> Counting {
+fn app(cluster: &Cluster) -> CounterWorkload {
     let ports = cluster.servers.iter().map(|server| server.port).collect();
-    let app = Counting::start(ports, Duration::from_millis(1));
+    let app = CounterWorkload::start(ports, Duration::from_millis(1));
     wait_for("the application counts", PATIENCE, || (app.acks() > 500).then_some(()));
     app
 }
@@ -177,12 +177,12 @@ fn fail_over(cluster: &mut Cluster, master: u16, successor: u16) {
     let step = format!("{:?} succeeds {:?}", make(cluster, successor), make(cluster, master));
     let app = app(cluster);
     let killed_at = Instant::now();
-    cluster.at(master).kill();
+    cluster.server(master).kill();
     cluster.await_promotion(successor, PATIENCE);
     println!("{step}: after {:.2} s", killed_at.elapsed().as_secs_f32());
     let acks = app.acks();
     wait_for("the application goes on", PATIENCE, || (app.acks() > acks + 200).then_some(()));
-    cluster.at(master).restart();
+    cluster.server(master).restart();
     assert_check_passes(cluster, &step);
     let heir_id = line_of(cluster, successor).id;
     assert_eq!(line_of(cluster, master).master, Some(heir_id));
@@ -198,12 +198,12 @@ fn hand_over(cluster: &mut Cluster, master: u16, successor: u16) {
     let app = app(cluster);
     cluster.await_replica_in_sync(successor, PATIENCE);
     let started = Instant::now();
-    assert_eq!(cluster.at(successor).cli(&["CLUSTER", "FAILOVER"]).trim(), "OK");
+    assert_eq!(cluster.server(successor).cli(&["CLUSTER", "FAILOVER"]).trim(), "OK");
     cluster.await_promotion(successor, PATIENCE);
     println!("{step}: within {:.2} s", started.elapsed().as_secs_f32());
     assert_check_passes(cluster, &step);
     let (tally, lost) = app.stop();
-    assert!(tally.beyond_a_handover().is_empty(), "{step}: {:?}", tally.errors);
+    assert!(tally.unexplained_errors().is_empty(), "{step}: {:?}", tally.errors);
     assert!(lost.is_empty(), "{step} lost {lost:?}");
     same_everywhere(cluster, &step);
 }
@@ -213,7 +213,7 @@ fn hand_over(cluster: &mut Cluster, master: u16, successor: u16) {
 /// at once.
 fn warm_up_theirs(cluster: &Cluster) {
     let theirs: Vec<&Server> =
-        cluster.servers.iter().filter(|server| server.make == ServerKind::Valkey).collect();
+        cluster.servers.iter().filter(|server| server.kind == ServerKind::Valkey).collect();
     let open = |server: &Server| contents::reader(server);
     for from in &theirs {
         for to in theirs.iter().filter(|to| to.port != from.port) {
@@ -299,8 +299,8 @@ fn same_shards(cluster: &mut Cluster, step: &str) {
             PATIENCE,
             || {
                 let named = [master.port, replica.port].map(|port| {
-                    let server = cluster.at(port);
-                    let is_old = server.make == ServerKind::Redis;
+                    let server = cluster.server(port);
+                    let is_old = server.kind == ServerKind::Redis;
                     (!is_old).then(|| server.cli(&["CLUSTER", "MYSHARDID"]).trim().to_owned())
                 });
                 assert!(named.iter().flatten().all(|name| name.len() == 40), "{named:?}");
@@ -314,7 +314,8 @@ fn same_shards(cluster: &mut Cluster, step: &str) {
 /// All end at once and come back, each with what it wrote itself.
 fn restart_all(cluster: &mut Cluster) {
     let keys = |cluster: &Cluster| -> usize {
-        let of_masters = nodes(&cluster.servers[0]).into_iter().filter(|line| line.is("master"));
+        let of_masters =
+            nodes(&cluster.servers[0]).into_iter().filter(|line| line.has_flag("master"));
         let at = |port| cluster.servers.iter().find(|server| server.port == port).unwrap();
         of_masters.map(|line| contents::contents(at(line.port)).len()).sum()
     };

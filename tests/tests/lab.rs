@@ -32,76 +32,74 @@ fn a_class_breaks_a_cluster_of_redis_servers() {
 fn typical_session(program: &str) {
     let lab = Lab::new();
     let (first, second) = (lab.port, lab.port + 1);
-    assert!(lab.types("create").1.contains("create-cluster start"), "what comes first is said");
-    assert!(
-        lab.does(&format!("start {program}")).contains("Next: slotscope create-cluster create")
-    );
+    assert!(lab.try_run("create").1.contains("create-cluster start"), "what comes first is said");
+    assert!(lab.run(&format!("start {program}")).contains("Next: slotscope create-cluster create"));
     interrupted(&lab);
-    let made = lab.does("create");
+    let made = lab.run("create");
     assert!(
         made.contains("Resetting the nodes") && made.contains("All 16384 slots covered"),
         "{made}"
     );
-    assert!(lab.does("create").contains("already form a cluster"));
+    assert!(lab.run("create").contains("already form a cluster"));
 
     let mut application = consistency_test(&lab);
-    let watch = lab.runs("watch", &mut lab.command("watch"));
+    let watch = lab.spawn("watch", &mut lab.command("watch"));
     wait_for("writes", PATIENCE, || last_count(&application, "W").filter(|writes| *writes > 100));
     wait_for("a table", PATIENCE, || watch.log().contains("the others say").then_some(()));
-    lab.does(&format!("kill {second}"));
+    lab.run(&format!("kill {second}"));
     let took_over = format!("is master (was: replica of {second}");
     wait_for("its replica takes over", PATIENCE, || watch.log().contains(&took_over).then_some(()));
     let slots_went = format!("slots went from {second} to ");
     wait_for("its slots are told", PATIENCE, || watch.log().contains(&slots_went).then_some(()));
     assert!(watch.log().contains(&format!("CLUSTERDOWN: nobody has the slots of {second}")));
-    let shown = lab.does("status");
+    let shown = lab.run("status");
     let row = shown.lines().find(|line| line.starts_with(&second.to_string())).unwrap();
     assert!(row.contains("down") && row.contains("FAIL: 5 of 5"), "{shown}");
-    lab.does(&format!("restart {second}"));
+    lab.run(&format!("restart {second}"));
     wait_for("it comes back as a replica", PATIENCE, || {
         let back = format!("{second} is replica of");
         watch.log().contains(&back).then_some(())
     });
     assert!(watch.log().contains(&format!("-p {second} CLUSTER FAILOVER`")), "why it stays one");
 
-    lab.does(&format!("pause {first}"));
-    assert!(lab.does("status").contains("paused"));
-    lab.does(&format!("resume {first}"));
-    assert!(!lab.does("status").contains("paused"));
+    lab.run(&format!("pause {first}"));
+    assert!(lab.run("status").contains("paused"));
+    lab.run(&format!("resume {first}"));
+    assert!(!lab.run("status").contains("paused"));
     wait_for("all is well", PATIENCE, || {
-        (lab.ask_all(&["CLUSTER", "INFO"]).matches("cluster_state:ok").count() == 6).then_some(())
+        (lab.query_all(&["CLUSTER", "INFO"]).matches("cluster_state:ok").count() == 6).then_some(())
     });
     reset_is_noticed(&lab, &application);
     application.kill();
 
     backup_is_whole(&lab);
-    assert_eq!(lab.does("call PING").lines().filter(|line| line.ends_with(": PONG")).count(), 6);
+    assert_eq!(lab.run("call PING").lines().filter(|line| line.ends_with(": PONG")).count(), 6);
     logs_are_in_order(&lab);
-    lab.does("stop");
-    assert!(lab.does("start").contains("Next: slotscope create-cluster status"));
-    lab.does("stop");
-    lab.does("clean");
+    lab.run("stop");
+    assert!(lab.run("start").contains("Next: slotscope create-cluster status"));
+    lab.run("stop");
+    lab.run("clean");
 }
 
 /// Ctrl-C in the middle of `create`: the masters find each other and serve, and have no replicas.
 fn interrupted(lab: &Lab) {
-    let mut create = lab.runs("create", &mut lab.command("create"));
+    let mut create = lab.spawn("create", &mut lab.command("create"));
     wait_for("nodes are introduced", PATIENCE, || {
         create.log().contains("Waiting for the cluster to join").then_some(())
     });
     create.signal("INT");
-    wait_for("it ends", PATIENCE, || create.ended());
+    wait_for("it ends", PATIENCE, || create.exit_status());
     assert!(!create.log().contains("slots covered"), "it was to be interrupted earlier");
     wait_for("they serve", PATIENCE, || {
-        (lab.ask_all(&["CLUSTER", "INFO"]).matches("cluster_state:ok").count() == 6).then_some(())
+        (lab.query_all(&["CLUSTER", "INFO"]).matches("cluster_state:ok").count() == 6).then_some(())
     });
-    assert!(lab.does("status").contains("nobody can take over"));
+    assert!(lab.run("status").contains("nobody can take over"));
 }
 
 fn consistency_test(lab: &Lab) -> Process {
     let mut command = Command::new(paths::slotscope());
     command.args(["consistency-test", "127.0.0.1", &lab.port.to_string()]);
-    lab.runs("consistency", &mut command)
+    lab.spawn("consistency", &mut command)
 }
 
 /// The number before this word in the application's last line: `925 W`.
@@ -152,10 +150,10 @@ fn backup_is_whole(lab: &Lab) {
 }
 
 fn logs_are_in_order(lab: &Lab) {
-    let logs = lab.does("logs --all");
+    let logs = lab.run("logs --all");
     let times: Vec<&str> = logs.lines().filter_map(|line| line.split(' ').next()).collect();
     assert!(times.len() > 50 && times.is_sorted(), "{logs}");
-    let recent = lab.does("logs");
+    let recent = lab.run("logs");
     assert!(recent.contains("from before the last trouble"), "{recent}");
     assert!(recent.lines().count() < times.len() / 2, "{recent}");
     let who = format!("…({})", lab.port + 1);
@@ -166,26 +164,26 @@ fn logs_are_in_order(lab: &Lab) {
 fn a_busy_port_is_named() {
     let lab = Lab::new();
     let _taken = TcpListener::bind(("127.0.0.1", lab.port + 2)).unwrap();
-    let (good, said) = lab.types("start");
+    let (good, said) = lab.try_run("start");
     assert!(!good && said.contains(&format!("port {} is not free", lab.port + 2)), "{said}");
     assert!(said.contains("Nothing was started"), "{said}");
-    assert!(!lab.types("status").1.contains("runs"));
+    assert!(!lab.try_run("status").1.contains("runs"));
 }
 
 /// A cluster that is not whole any more, and holds keys: `create` leaves every node as it is.
 #[test]
 fn create_never_resets_a_cluster_with_keys() {
     let lab = Lab::new();
-    lab.does("start");
-    lab.does("create");
+    lab.run("start");
+    lab.run("create");
     let ask = |port: u16, words: &[&str]| redis_cli(&[&["-p", &port.to_string()], words].concat());
     // The keys are at the last master; one replica of another belongs nowhere any more.
     assert_eq!(ask(lab.port + 2, &["SET", "foo", "bar"]).trim(), "OK");
     assert_eq!(ask(lab.port + 3, &["CLUSTER", "RESET", "HARD"]).trim(), "OK");
-    let ids = || lab.ask_all(&["CLUSTER", "MYID"]);
+    let ids = || lab.query_all(&["CLUSTER", "MYID"]);
     let before = ids();
     // The node is in no shard, and the user has to choose its master.
-    let said = lab.does("create");
+    let said = lab.run("create");
     assert!(said.contains("stay as they are") && said.contains("add-node"), "{said}");
     assert_eq!(ids(), before);
     assert_eq!(ask(lab.port + 2, &["GET", "foo"]).trim(), "bar");
@@ -195,19 +193,19 @@ fn create_never_resets_a_cluster_with_keys() {
 #[test]
 fn status_names_the_server_that_has_to_return() {
     let lab = Lab::new();
-    lab.does("start");
-    lab.does("create");
+    lab.run("start");
+    lab.run("create");
     let (master, replica) = (lab.port + 1, lab.port + 4);
-    lab.does(&format!("kill {replica} {master}"));
+    lab.run(&format!("kill {replica} {master}"));
     assert!(
-        lab.does("status").contains(&format!("{master} is gone, and it has no running replica"))
+        lab.run("status").contains(&format!("{master} is gone, and it has no running replica"))
     );
-    lab.does(&format!("restart {replica}"));
+    lab.run(&format!("restart {replica}"));
     let why = format!("{replica} does not take over for {master}");
-    wait_for("the reason is told", PATIENCE, || lab.does("status").contains(&why).then_some(()));
-    lab.does(&format!("restart {master}"));
+    wait_for("the reason is told", PATIENCE, || lab.run("status").contains(&why).then_some(()));
+    lab.run(&format!("restart {master}"));
     wait_for("all is well", PATIENCE, || {
-        lab.does("status").contains("The cluster is ok").then_some(())
+        lab.run("status").contains("The cluster is ok").then_some(())
     });
 }
 
@@ -224,9 +222,9 @@ fn servers_that_others_started_are_shown() {
         (output.status.success(), String::from_utf8_lossy(&output.stdout).into_owned())
     };
     assert!(!status().0, "nobody is there yet");
-    lab.does("start");
-    lab.does("create");
-    lab.does(&format!("kill {}", lab.port + 5));
+    lab.run("start");
+    lab.run("create");
+    lab.run(&format!("kill {}", lab.port + 5));
     let (good, shown) = status();
     assert!(good && shown.matches("  runs  ").count() == 5, "{shown}");
     assert!(shown.contains(&format!("{}  down", lab.port + 5)), "{shown}");
@@ -235,12 +233,12 @@ fn servers_that_others_started_are_shown() {
 #[test]
 fn the_example_goes_on_with_its_count() {
     let lab = Lab::new();
-    lab.does("start");
-    lab.does("create");
+    lab.run("start");
+    lab.run("create");
     for from in [1, 4] {
         let mut command = Command::new(paths::slotscope());
         command.args(["example", "127.0.0.1", &lab.port.to_string()]);
-        let mut example = lab.runs(&format!("example-{from}"), &mut command);
+        let mut example = lab.spawn(&format!("example-{from}"), &mut command);
         wait_for("it counts", PATIENCE, || (example.log().lines().count() >= 4).then_some(()));
         example.kill();
         let first = example.log().lines().next().unwrap().parse::<u64>().unwrap();

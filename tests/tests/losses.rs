@@ -23,7 +23,7 @@ use std::{
 use slotscope_tests::{
     client::App,
     cluster::{NodeLine, nodes},
-    counting::{Ack, Counting, Tally},
+    counting::{Ack, CounterWorkload, Tally},
     ports::{self, BUS_OFFSET},
     process::wait_for,
     relay::Relay,
@@ -182,14 +182,15 @@ impl Relayed {
         let lines = nodes(&self.servers[0]);
         let place =
             |line: &NodeLine| self.announced.iter().position(|port| *port == line.port).unwrap();
-        let master = lines.iter().find(|line| line.is("master") && !line.slots.is_empty()).unwrap();
+        let master =
+            lines.iter().find(|line| line.has_flag("master") && !line.slots.is_empty()).unwrap();
         let replica = lines.iter().find(|line| line.master.as_ref() == Some(&master.id)).unwrap();
         (place(master), place(replica))
     }
 
     /// Applications in the middle of their work.
-    fn app(&self) -> Counting {
-        let app = Counting::start(self.announced.clone(), Duration::from_millis(1));
+    fn app(&self) -> CounterWorkload {
+        let app = CounterWorkload::start(self.announced.clone(), Duration::from_millis(1));
         wait_for("the application counts", PATIENCE, || (app.acks() > 1000).then_some(()));
         app
     }
@@ -198,7 +199,7 @@ impl Relayed {
         let port = self.announced[successor];
         wait_for("the replica is master", PATIENCE, || {
             let all = among.iter().all(|&n| {
-                let is_master = |line: &NodeLine| line.port == port && line.is("master");
+                let is_master = |line: &NodeLine| line.port == port && line.has_flag("master");
                 nodes(&self.servers[n]).iter().any(is_master)
             });
             all.then_some(())
@@ -242,7 +243,7 @@ fn by_a_kill_and_by_a_handover() {
         wait_for("the application goes on", PATIENCE, || (app.acks() > acks + 500).then_some(()));
     }
     let (tally, lost) = app.stop();
-    assert!(tally.beyond_a_handover().is_empty(), "a handover refuses nobody: {:?}", tally.errors);
+    assert!(tally.unexplained_errors().is_empty(), "a handover refuses nobody: {:?}", tally.errors);
     report("handover", Event::Handover, &tally, &lost);
 }
 

@@ -35,7 +35,7 @@ fn mixed() -> Cluster {
     wait_for("all six know each other", PATIENCE, || {
         let all = cluster.servers.iter().all(|server| {
             let lines = nodes(server);
-            lines.len() == 6 && lines.iter().all(|line| !line.is("handshake"))
+            lines.len() == 6 && lines.iter().all(|line| !line.has_flag("handshake"))
         });
         all.then_some(())
     });
@@ -66,7 +66,7 @@ fn one_of_ours_among_five_of_theirs() {
     let ours = cluster.servers[0].port;
     wait_for("the real replica has it", PATIENCE, || {
         let theirs = cluster.servers[3].info("slave_repl_offset")?;
-        (cluster.at(ours).info("master_repl_offset")? == theirs).then_some(())
+        (cluster.server(ours).info("master_repl_offset")? == theirs).then_some(())
     });
     assert_eq!(cluster.servers[3].cli(&["DBSIZE"]).trim(), "1");
     cluster.await_agreement(PATIENCE);
@@ -80,7 +80,7 @@ fn our_master_votes_for_a_real_replica() {
     let (dead, successor) = (cluster.servers[1].port, cluster.servers[4].port);
     let votes_before = votes(&mut cluster);
     let started = Instant::now();
-    cluster.at(dead).kill();
+    cluster.server(dead).kill();
     cluster.await_promotion(successor, PATIENCE);
     println!("the real replica won after {:.2} s", started.elapsed().as_secs_f32());
     let votes = votes(&mut cluster);
@@ -92,7 +92,7 @@ fn our_master_votes_for_a_real_replica() {
         lines.iter().find(|line| line.port == successor).cloned()
     };
     assert_eq!(winner(&ours), winner(&theirs));
-    cluster.at(dead).restart();
+    cluster.server(dead).restart();
     cluster.await_agreement(PATIENCE);
 }
 
@@ -104,17 +104,17 @@ fn our_master_is_replaced_by_a_real_replica() {
     assert_eq!(cluster.servers[0].cli(&["SET", "bar", "before"]).trim(), "OK");
     assert_eq!(cluster.servers[0].cli(&["WAIT", "1", "2000"]).trim(), "1", "acknowledged");
     let (ours, successor) = (cluster.servers[0].port, cluster.servers[3].port);
-    cluster.at(ours).kill();
+    cluster.server(ours).kill();
     cluster.await_promotion(successor, PATIENCE);
-    assert_eq!(cluster.at(successor).cli(&["GET", "bar"]).trim(), "before");
-    assert_eq!(cluster.at(successor).cli(&["SET", "bar", "after"]).trim(), "OK");
-    cluster.at(ours).restart();
+    assert_eq!(cluster.server(successor).cli(&["GET", "bar"]).trim(), "before");
+    assert_eq!(cluster.server(successor).cli(&["SET", "bar", "after"]).trim(), "OK");
+    cluster.server(ours).restart();
     cluster.await_agreement(PATIENCE);
     cluster.await_replica_in_sync(ours, PATIENCE);
-    assert_eq!(cluster.at(ours).cli(&["DBSIZE"]).trim(), "1");
+    assert_eq!(cluster.server(ours).cli(&["DBSIZE"]).trim(), "1");
     wait_for("ours has what was written while it was away", PATIENCE, || {
         let script = "READONLY\nGET bar\n";
-        let answer = cluster.at(ours).cli_script(script);
+        let answer = cluster.server(ours).cli_script(script);
         answer.contains("after").then_some(())
     });
 }

@@ -60,19 +60,19 @@ fn a_killed_master_is_replaced_and_returns() {
     let writer = Writer::start(ports.clone());
     // Some history first, and proof that the replica follows it.
     let before = wait_for("the replica follows", PATIENCE, || {
-        let offset = cluster.at(replica.port).info("slave_repl_offset")?.parse::<u64>().ok()?;
+        let offset = cluster.server(replica.port).info("slave_repl_offset")?.parse::<u64>().ok()?;
         (offset > 20_000).then_some(offset)
     });
     println!("replica at offset {before} when its master is killed");
     // The replica has every write that was acknowledged before this moment, however busy the machine is.
     let copied_at = Instant::now();
     let offset = |text: Option<String>| text?.parse::<u64>().ok();
-    let sent = offset(cluster.at(master.port).info("master_repl_offset")).unwrap();
+    let sent = offset(cluster.server(master.port).info("master_repl_offset")).unwrap();
     wait_for("the replica has all so far", PATIENCE, || {
-        (offset(cluster.at(replica.port).info("slave_repl_offset"))? >= sent).then_some(())
+        (offset(cluster.server(replica.port).info("slave_repl_offset"))? >= sent).then_some(())
     });
     let killed_at = Instant::now();
-    cluster.at(master.port).kill();
+    cluster.server(master.port).kill();
     cluster.await_promotion(replica.port, PATIENCE);
     println!("promoted after {:.2} s", killed_at.elapsed().as_secs_f32());
     let promoted_at = Instant::now();
@@ -80,22 +80,22 @@ fn a_killed_master_is_replaced_and_returns() {
         (promoted_at.elapsed() > Duration::from_secs(1)).then_some(())
     });
 
-    cluster.at(master.port).restart();
+    cluster.server(master.port).restart();
     cluster.await_agreement(PATIENCE);
     let lines = nodes(&cluster.servers[0]);
     let returned = lines.iter().find(|line| line.id == master.id).unwrap();
-    assert!(returned.is("slave"), "the old master keeps its role: {lines:#?}");
+    assert!(returned.has_flag("slave"), "the old master keeps its role: {lines:#?}");
     assert_eq!(returned.master.as_ref(), Some(&replica.id), "it follows another: {lines:#?}");
 
     let ledger = writer.stop();
     let (old, new) = (master.port, replica.port);
     wait_for("the returned node has caught up", PATIENCE, || {
-        let theirs = cluster.at(new).info("master_repl_offset")?;
-        let mine = cluster.at(old).info("slave_repl_offset")?;
-        let is_up = cluster.at(old).info("master_link_status")? == "up";
+        let theirs = cluster.server(new).info("master_repl_offset")?;
+        let mine = cluster.server(old).info("slave_repl_offset")?;
+        let is_up = cluster.server(old).info("master_link_status")? == "up";
         (is_up && theirs == mine).then_some(())
     });
-    let count = |port: u16, cluster: &mut Cluster| cluster.at(port).cli(&["DBSIZE"]);
+    let count = |port: u16, cluster: &mut Cluster| cluster.server(port).cli(&["DBSIZE"]);
     assert_eq!(count(old, &mut cluster), count(new, &mut cluster), "keys of master and replica");
 
     let mut app = App::new(ports);

@@ -63,16 +63,17 @@ impl Writer {
             while !is_over.load(Ordering::Relaxed) {
                 for number in next..next + depth {
                     let value = number.to_string();
-                    wire.say(&["MULTI"]);
-                    wire.say(&["SET", &format!("{{{name}}}:a:{number}"), &value]);
-                    wire.say(&["SET", &format!("{{{name}}}:b:{number}"), &value]);
-                    wire.say(&["EXEC"]);
+                    wire.queue(&["MULTI"]);
+                    wire.queue(&["SET", &format!("{{{name}}}:a:{number}"), &value]);
+                    wire.queue(&["SET", &format!("{{{name}}}:b:{number}"), &value]);
+                    wire.queue(&["EXEC"]);
                 }
                 if wire.send().is_err() {
                     break;
                 }
                 for number in next..next + depth {
-                    let answers: Result<Vec<String>, _> = (0..4).map(|_| wire.answer()).collect();
+                    let answers: Result<Vec<String>, _> =
+                        (0..4).map(|_| wire.read_reply()).collect();
                     match answers {
                         Ok(answers) if answers[3] == "*2\n+OK\n+OK" => {
                             acked.push((number, Instant::now()));
@@ -104,12 +105,12 @@ fn found(port: u16, name: &str, upto: u64) -> u64 {
         let numbers = from..(from + 500).min(upto + 1);
         for number in numbers.clone() {
             let (a, b) = (format!("{{{name}}}:a:{number}"), format!("{{{name}}}:b:{number}"));
-            wire.say(&["MGET", &a, &b]);
+            wire.queue(&["MGET", &a, &b]);
         }
         wire.send().unwrap();
         for number in numbers {
             let value = number.to_string();
-            match wire.answer().unwrap() {
+            match wire.read_reply().unwrap() {
                 answer if answer == format!("*2\n{value}\n{value}") => {
                     assert_eq!(gap, None, "{number} of {name} is there, and one before it is not");
                     last = number;
@@ -155,7 +156,7 @@ fn kill_again_and_again(policy: &str, restarts: usize) -> Losses {
         if round % 3 == 1 {
             // A rewrite of its own besides the automatic ones, so that kills fall into some.
             let mut person = Wire::open(server.port);
-            person.say(&["BGREWRITEAOF"]);
+            person.queue(&["BGREWRITEAOF"]);
             person.send().unwrap();
             thread::sleep(Duration::from_millis(random.below(30)));
         }
@@ -184,13 +185,13 @@ fn kill_again_and_again(policy: &str, restarts: usize) -> Losses {
     // What so many crashes have left is good for the real server too.
     let mut wire = Wire::open(server.port);
     for n in 0..1000 {
-        wire.say(&["SET", &format!("key:{n}"), "x"]);
+        wire.queue(&["SET", &format!("key:{n}"), "x"]);
     }
     wire.send().unwrap();
-    (0..1000).for_each(|_| assert_eq!(wire.answer().unwrap(), "+OK"));
+    (0..1000).for_each(|_| assert_eq!(wire.read_reply().unwrap(), "+OK"));
     assert_eq!(server.cli(&["SHUTDOWN"]).trim(), "");
-    wait_for("the process has ended", PATIENCE, || server.process().ended());
-    server.make = Redis;
+    wait_for("the process has ended", PATIENCE, || server.process().exit_status());
+    server.kind = Redis;
     server.restart();
     wait_for("Redis has all of it", PATIENCE, || {
         (server.cli(&["DBSIZE"]).trim() == "1000").then_some(())
@@ -252,9 +253,9 @@ pub(crate) fn start_with_size_limit(
 
 pub(crate) fn ask(port: u16, words: &[&str]) -> String {
     let mut wire = Wire::open(port);
-    wire.say(words);
+    wire.queue(words);
     wire.send().unwrap();
-    wire.answer().unwrap()
+    wire.read_reply().unwrap()
 }
 
 /// Lets a running process write again.
@@ -327,14 +328,14 @@ fn a_full_disk_ends_a_server_that_promises_always() {
     let mut process = start_with_size_limit(port, folder.path(), 16, &on);
     let (mut wire, mut acked) = (Wire::open(port), 0);
     let value = "x".repeat(1000);
-    while process.ended().is_none() {
-        wire.say(&["SET", &format!("key:{acked}"), &value]);
-        if wire.send().is_err() || wire.answer().is_err() {
+    while process.exit_status().is_none() {
+        wire.queue(&["SET", &format!("key:{acked}"), &value]);
+        if wire.send().is_err() || wire.read_reply().is_err() {
             break;
         }
         acked += 1;
     }
-    wait_for("it has ended", PATIENCE, || process.ended());
+    wait_for("it has ended", PATIENCE, || process.exit_status());
     assert!(process.log().contains("Can't recover from AOF write error"), "{}", process.log());
     let mut server = Server::start(Slotscope, ports::free(), folder.path(), &on);
     // It has a folder of its own: the files are brought there.
@@ -388,9 +389,9 @@ fn pings(port: u16, mut busy: impl FnMut() -> bool) -> (Duration, Duration, usiz
     while busy() {
         for _ in 0..50 {
             let asked = Instant::now();
-            wire.say(&["PING"]);
+            wire.queue(&["PING"]);
             wire.send().unwrap();
-            assert_eq!(wire.answer().unwrap(), "+PONG");
+            assert_eq!(wire.read_reply().unwrap(), "+PONG");
             times.push(asked.elapsed());
         }
     }
@@ -409,10 +410,10 @@ fn the_loop_answers_while_the_disk_is_busy() {
     let value = "x".repeat(200);
     for batch in 0..300 {
         for n in 0..1000 {
-            wire.say(&["SET", &format!("key:{}", batch * 1000 + n), &value]);
+            wire.queue(&["SET", &format!("key:{}", batch * 1000 + n), &value]);
         }
         wire.send().unwrap();
-        (0..1000).for_each(|_| assert_eq!(wire.answer().unwrap(), "+OK"));
+        (0..1000).for_each(|_| assert_eq!(wire.read_reply().unwrap(), "+OK"));
     }
     let until = Instant::now() + Duration::from_millis(500);
     let (max, p99, n) = pings(server.port, || Instant::now() < until);
@@ -422,9 +423,9 @@ fn the_loop_answers_while_the_disk_is_busy() {
     let mut asks = Wire::open(server.port);
     let started = Instant::now();
     let (max, p99, n) = pings(server.port, || {
-        asks.say(&["INFO", "persistence"]);
+        asks.queue(&["INFO", "persistence"]);
         asks.send().unwrap();
-        asks.answer().unwrap().contains("rdb_bgsave_in_progress:1")
+        asks.read_reply().unwrap().contains("rdb_bgsave_in_progress:1")
     });
     println!(
         "BGSAVE of {:.2?}: {n} PINGs, slowest {max:.2?}, 99th percentile {p99:.2?}",
@@ -459,19 +460,19 @@ fn loaded_keys_are_not_announced_as_new() {
     server.restart();
     assert_eq!(server.cli(&["DBSIZE"]).trim(), "2");
     let mut listens = Wire::open(server.port);
-    listens.say(&["SUBSCRIBE", "__keyevent@0__:new"]);
+    listens.queue(&["SUBSCRIBE", "__keyevent@0__:new"]);
     listens.send().unwrap();
-    listens.answer().unwrap();
+    listens.read_reply().unwrap();
     assert_eq!(server.cli(&["SET", "c", "3"]).trim(), "OK");
-    assert_eq!(listens.answer().unwrap(), "*3\nmessage\n__keyevent@0__:new\nc");
+    assert_eq!(listens.read_reply().unwrap(), "*3\nmessage\n__keyevent@0__:new\nc");
 }
 
 /// Waits until the cluster is whole and both copies of all keys are there.
 fn await_keys(lab: &Lab, keys: usize) {
     wait_for("all keys are there twice", PATIENCE, || {
-        let sizes = lab.ask_all(&["DBSIZE"]);
+        let sizes = lab.query_all(&["DBSIZE"]);
         let all: Option<usize> = sizes.lines().map(|line| line.parse::<usize>().ok()).sum();
-        let is_whole = lab.ask_all(&["CLUSTER", "INFO"]).matches("cluster_state:ok").count() == 6;
+        let is_whole = lab.query_all(&["CLUSTER", "INFO"]).matches("cluster_state:ok").count() == 6;
         (is_whole && all == Some(2 * keys)).then_some(())
     });
 }
@@ -484,8 +485,8 @@ fn asked(port: u16, words: &[&str]) -> String {
 #[test]
 fn a_cluster_of_the_lab_keeps_its_keys_when_nodes_are_killed() {
     let lab = Lab::new();
-    lab.does("start");
-    lab.does("create");
+    lab.run("start");
+    lab.run("create");
     for n in 0..300 {
         let key = n.to_string();
         asked(lab.port, &["-c", "SET", &key, &key]);
@@ -499,7 +500,7 @@ fn a_cluster_of_the_lab_keeps_its_keys_when_nodes_are_killed() {
             let killed = Command::new("kill").args(["-9", pid.unwrap().trim()]).status().unwrap();
             assert!(killed.success());
         }
-        lab.does("start");
+        lab.run("start");
         await_keys(&lab, 300);
     }
 }

@@ -51,7 +51,7 @@ fn await_same(master: &Server, replica: &Server) {
     let ask = |command: &str| {
         let [ours, theirs] = [master, replica].map(|server| {
             let commands = names.iter().map(|name| command.split(' ').chain([&**name]).collect());
-            contents::ask_all::<redis::Value>(&mut contents::reader(server), commands)
+            contents::pipeline::<redis::Value>(&mut contents::reader(server), commands)
         });
         assert_eq!(ours.len(), names.len(), "{command}");
         let differs = ours.iter().zip(&theirs).position(|(a, b)| a != b);

@@ -10,7 +10,7 @@ use std::{path::Path, time::Duration};
 use slotscope_tests::{
     ports,
     process::wait_for,
-    raw_replies::Verbatim,
+    raw_replies::RawConnection,
     server::{Server, ServerKind},
 };
 
@@ -18,14 +18,14 @@ const PATIENCE: Duration = Duration::from_secs(20);
 
 /// What the two answer differently.
 fn differences(
-    theirs: &mut Verbatim,
-    ours: &mut Verbatim,
+    theirs: &mut RawConnection,
+    ours: &mut RawConnection,
     requests: &[Vec<String>],
 ) -> Vec<String> {
     let mut found = Vec::new();
     for request in requests {
         let words: Vec<&str> = request.iter().map(String::as_str).collect();
-        let (wanted, got) = (theirs.ask(&words), ours.ask(&words));
+        let (wanted, got) = (theirs.query(&words), ours.query(&words));
         if wanted != got {
             found.push(format!("{words:?}\n  redis {wanted}\n  ours  {got}"));
         }
@@ -47,13 +47,13 @@ fn scripts_answer_the_same_word_for_word() {
     let folder = tempfile::tempdir().unwrap();
     let start = |make| Server::start(make, ports::free(), folder.path(), &[]);
     let (theirs, ours) = (start(ServerKind::Redis), start(ServerKind::Slotscope));
-    let (mut theirs, mut ours) = (Verbatim::to(&theirs), Verbatim::to(&ours));
+    let (mut theirs, mut ours) = (RawConnection::connect(&theirs), RawConnection::connect(&ours));
     let requests = requests(include_str!("scripts.txt"));
     assert!(requests.len() > 200);
     let mut found = differences(&mut theirs, &mut ours, &requests);
     for wire in [&mut theirs, &mut ours] {
-        wire.ask(&["HELLO", "3"]);
-        wire.ask(&["FLUSHALL"]);
+        wire.query(&["HELLO", "3"]);
+        wire.query(&["FLUSHALL"]);
     }
     found.extend(differences(&mut theirs, &mut ours, &requests));
     assert!(found.is_empty(), "{}", found.join("\n"));
@@ -104,7 +104,7 @@ fn in_a_cluster_scripts_stay_where_their_keys_are() {
         half_a_cluster(ServerKind::Redis, folder.path()),
         half_a_cluster(ServerKind::Slotscope, folder.path()),
     );
-    let (mut theirs, mut ours) = (Verbatim::to(&theirs), Verbatim::to(&ours));
+    let (mut theirs, mut ours) = (RawConnection::connect(&theirs), RawConnection::connect(&ours));
     let found = differences(&mut theirs, &mut ours, &requests(IN_A_CLUSTER));
     assert!(found.is_empty(), "{}", found.join("\n"));
 }
@@ -134,9 +134,10 @@ fn scripts_replicate_their_effects() {
     let told = |make| {
         let server =
             Server::start(make, ports::free(), folder.path(), &["--repl-diskless-sync", "no"]);
-        let (mut wire, mut stream) = (Verbatim::to(&server), Verbatim::follow(&server));
+        let (mut wire, mut stream) =
+            (RawConnection::connect(&server), RawConnection::connect_as_replica(&server));
         for request in requests(WRITING) {
-            wire.ask(&request.iter().map(String::as_str).collect::<Vec<_>>());
+            wire.query(&request.iter().map(String::as_str).collect::<Vec<_>>());
         }
         // The time at which a key ends is not the same, nor is the case of words.
         let plain = |command: String| {
@@ -156,25 +157,30 @@ fn a_script_that_runs_for_too_long_can_be_ended_unless_it_has_written() {
     for make in [ServerKind::Redis, ServerKind::Slotscope] {
         let directives = ["--busy-reply-threshold", "20"];
         let mut server = Server::start(make, ports::free(), folder.path(), &directives);
-        let (mut slow, mut other) = (Verbatim::to(&server), Verbatim::to(&server));
-        assert_eq!(other.ask(&["PING"]), "+PONG", "it is connected before the script begins");
-        slow.say(&["EVAL", "while true do pcall(function() while true do end end) end", "0"]);
-        slow.say(&["PING"]);
-        wait_for("the node is busy", PATIENCE, || (other.ask(&["GET", "k"]) == BUSY).then_some(()));
-        assert_eq!(other.ask(&["SCRIPT", "KILL"]), "+OK", "{make:?}");
+        let (mut slow, mut other) =
+            (RawConnection::connect(&server), RawConnection::connect(&server));
+        assert_eq!(other.query(&["PING"]), "+PONG", "it is connected before the script begins");
+        slow.send(&["EVAL", "while true do pcall(function() while true do end end) end", "0"]);
+        slow.send(&["PING"]);
+        wait_for("the node is busy", PATIENCE, || {
+            (other.query(&["GET", "k"]) == BUSY).then_some(())
+        });
+        assert_eq!(other.query(&["SCRIPT", "KILL"]), "+OK", "{make:?}");
         assert!(
             slow.value().starts_with("-ERR Script killed by user with SCRIPT KILL"),
             "{make:?}"
         );
         assert_eq!(slow.value(), "+PONG", "{make:?}: what came behind it was kept");
-        assert_eq!(other.ask(&["GET", "k"]), "$-1", "{make:?}");
+        assert_eq!(other.query(&["GET", "k"]), "$-1", "{make:?}");
 
-        slow.say(&["EVAL", "redis.call('set','k','v') while true do end", "0"]);
-        wait_for("the node is busy", PATIENCE, || (other.ask(&["GET", "k"]) == BUSY).then_some(()));
-        let reply = other.ask(&["SCRIPT", "KILL"]);
+        slow.send(&["EVAL", "redis.call('set','k','v') while true do end", "0"]);
+        wait_for("the node is busy", PATIENCE, || {
+            (other.query(&["GET", "k"]) == BUSY).then_some(())
+        });
+        let reply = other.query(&["SCRIPT", "KILL"]);
         assert!(reply.starts_with("-UNKILLABLE Sorry the script already executed"), "{reply}");
-        other.say(&["SHUTDOWN", "NOSAVE"]);
-        wait_for("the process ends", PATIENCE, || server.process().ended().map(|_| ()));
+        other.send(&["SHUTDOWN", "NOSAVE"]);
+        wait_for("the process ends", PATIENCE, || server.process().exit_status().map(|_| ()));
     }
 }
 
@@ -185,15 +191,15 @@ fn a_slow_script_in_a_cluster_comes_with_a_warning() {
     let directives = ["--cluster-enabled", "yes", "--busy-reply-threshold", "20"];
     let mut server =
         Server::start(ServerKind::Slotscope, ports::free(), folder.path(), &directives);
-    let (mut slow, mut other) = (Verbatim::to(&server), Verbatim::to(&server));
-    other.ask(&["PING"]);
-    slow.say(&["EVAL", "while true do end", "0"]);
+    let (mut slow, mut other) = (RawConnection::connect(&server), RawConnection::connect(&server));
+    other.query(&["PING"]);
+    slow.send(&["EVAL", "while true do end", "0"]);
     wait_for("the log says so while it runs", PATIENCE, || {
         let line = "after 15000 milliseconds (cluster-node-timeout) they take it for failed.";
         server.process().log().contains(line).then_some(())
     });
     wait_for("the script is ended", PATIENCE, || {
-        (other.ask(&["SCRIPT", "KILL"]) == "+OK").then_some(())
+        (other.query(&["SCRIPT", "KILL"]) == "+OK").then_some(())
     });
 }
 

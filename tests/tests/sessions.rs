@@ -14,7 +14,7 @@ use slotscope_tests::{
     cluster::Cluster,
     paths, ports,
     process::wait_for,
-    raw_replies::Verbatim,
+    raw_replies::RawConnection,
     server::{Server, ServerKind, redis_cli},
 };
 
@@ -22,9 +22,9 @@ const PATIENCE: Duration = Duration::from_secs(30);
 
 /// Runs a script, and returns all replies and the replication stream.
 fn play(server: &Server, script: &str) -> Vec<String> {
-    let mut clients: BTreeMap<&str, Verbatim> = BTreeMap::new();
-    let (mut feed, mut told) = (Verbatim::follow(server), Vec::new());
-    let mut control = Verbatim::to(server);
+    let mut clients: BTreeMap<&str, RawConnection> = BTreeMap::new();
+    let (mut feed, mut told) = (RawConnection::connect_as_replica(server), Vec::new());
+    let mut control = RawConnection::connect(server);
     let lines = script.lines().filter(|line| !line.is_empty() && !line.starts_with('#'));
     for (n, line) in lines.enumerate() {
         let mut words: Vec<&str> =
@@ -33,12 +33,12 @@ fn play(server: &Server, script: &str) -> Vec<String> {
         if head == ":" {
             let wanted = format!("blocked_clients:{}\\r\\n", words[0]);
             wait_for(&format!("line {n}: {line}"), PATIENCE, || {
-                control.ask(&["INFO", "clients"]).contains(&wanted).then_some(())
+                control.query(&["INFO", "clients"]).contains(&wanted).then_some(())
             });
             continue;
         }
         let (name, how) = head.split_at(1);
-        let client = clients.entry(name).or_insert_with(|| Verbatim::to(server));
+        let client = clients.entry(name).or_insert_with(|| RawConnection::connect(server));
         let replies = match how.split_at(how.len().min(1)) {
             ("!", _) => 0,
             ("?", _) => words.first().map_or(1, |count| count.parse().unwrap()),
@@ -46,12 +46,12 @@ fn play(server: &Server, script: &str) -> Vec<String> {
             _ => 1,
         };
         if !how.starts_with('?') {
-            client.say(&words);
+            client.send(&words);
         }
         let heard: Vec<String> = (0..replies).map(|_| unnumbered(&client.value())).collect();
         told.push(format!("{line}\n    {}", heard.join("\n    ")));
     }
-    Verbatim::to(server).ask(&["SET", "end", "1"]);
+    RawConnection::connect(server).query(&["SET", "end", "1"]);
     told.extend(feed.stream_until_end().into_iter().map(|command| format!("told: {command}")));
     told
 }
@@ -122,14 +122,18 @@ fn mixed() -> Cluster {
 fn pubsub_works_across_implementations() {
     let cluster = mixed();
     let servers = &cluster.servers;
-    let mut everywhere: Vec<Verbatim> = servers.iter().map(Verbatim::to).collect();
+    let mut everywhere: Vec<RawConnection> = servers.iter().map(RawConnection::connect).collect();
     for wire in &mut everywhere {
-        assert_eq!(wire.ask(&["SUBSCRIBE", "news"]), "[\"subscribe\" \"news\" :1]");
-        assert_eq!(wire.ask(&["PSUBSCRIBE", "n?ws"]), "[\"psubscribe\" \"n?ws\" :2]");
+        assert_eq!(wire.query(&["SUBSCRIBE", "news"]), "[\"subscribe\" \"news\" :1]");
+        assert_eq!(wire.query(&["PSUBSCRIBE", "n?ws"]), "[\"psubscribe\" \"n?ws\" :2]");
     }
     for (n, server) in servers.iter().enumerate() {
         let text = format!("from {n}");
-        assert_eq!(Verbatim::to(server).ask(&["PUBLISH", "news", &text]), ":2", "here alone");
+        assert_eq!(
+            RawConnection::connect(server).query(&["PUBLISH", "news", &text]),
+            ":2",
+            "here alone"
+        );
         for wire in &mut everywhere {
             assert_eq!(wire.value(), format!("[\"message\" \"news\" \"{text}\"]"));
             assert_eq!(wire.value(), format!("[\"pmessage\" \"n?ws\" \"news\" \"{text}\"]"));
@@ -137,11 +141,11 @@ fn pubsub_works_across_implementations() {
     }
     // One channel in the shard of each master: listen at the master and at its replica.
     for channel in ["bar", "hello", "foo"] {
-        let mut listeners: Vec<Verbatim> = Vec::new();
+        let mut listeners: Vec<RawConnection> = Vec::new();
         let mut inside = Vec::new();
         for server in servers {
-            let mut wire = Verbatim::to(server);
-            match wire.ask(&["SSUBSCRIBE", channel]) {
+            let mut wire = RawConnection::connect(server);
+            match wire.query(&["SSUBSCRIBE", channel]) {
                 answer if answer.starts_with("-MOVED") => {}
                 answer => {
                     assert_eq!(answer, format!("[\"ssubscribe\" \"{channel}\" :1]"));
@@ -153,7 +157,7 @@ fn pubsub_works_across_implementations() {
         assert_eq!(listeners.len(), 2, "the master and its replica of '{channel}'");
         for server in &inside {
             let text = format!("by {}", server.port);
-            assert_eq!(Verbatim::to(server).ask(&["SPUBLISH", channel, &text]), ":1");
+            assert_eq!(RawConnection::connect(server).query(&["SPUBLISH", channel, &text]), ":1");
             for wire in &mut listeners {
                 assert_eq!(wire.value(), format!("[\"smessage\" \"{channel}\" \"{text}\"]"));
             }
@@ -223,10 +227,10 @@ fn a_link_called_redis_server_is_one() {
 fn silent_clients_are_closed_and_listeners_are_not() {
     let folder = tempfile::tempdir().unwrap();
     let server = Server::start(ServerKind::under_test(), ports::free(), folder.path(), &[]);
-    let [mut silent, mut listens, mut waits] = [(); 3].map(|()| Verbatim::to(&server));
-    silent.ask(&["PING"]);
-    listens.ask(&["SUBSCRIBE", "c"]);
-    waits.say(&["BLPOP", "k", "0"]);
+    let [mut silent, mut listens, mut waits] = [(); 3].map(|()| RawConnection::connect(&server));
+    silent.query(&["PING"]);
+    listens.query(&["SUBSCRIBE", "c"]);
+    waits.send(&["BLPOP", "k", "0"]);
     assert_eq!(server.cli(&["CONFIG", "SET", "timeout", "1"]).trim(), "OK");
     assert_eq!(silent.line(), "", "closed");
     assert_eq!(server.cli(&["PUBLISH", "c", "x"]).trim(), "1");

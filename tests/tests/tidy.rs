@@ -29,7 +29,7 @@ struct File {
 
 /// Everything that is tracked, or new and not ignored, and is text.
 fn files(extension: &str) -> Vec<File> {
-    let list = listed();
+    let list = tracked_paths();
     let wanted = list.lines().filter(|path| path.ends_with(extension));
     wanted
         .filter_map(|path| {
@@ -39,7 +39,7 @@ fn files(extension: &str) -> Vec<File> {
         .collect()
 }
 
-fn listed() -> String {
+fn tracked_paths() -> String {
     let output = Command::new("git")
         .args(["ls-files", "--cached", "--others", "--exclude-standard"])
         .current_dir(root())
@@ -49,7 +49,7 @@ fn listed() -> String {
     String::from_utf8(output.stdout).unwrap()
 }
 
-fn none_of(what: &str, found: &[String]) {
+fn assert_none(what: &str, found: &[String]) {
     assert!(found.is_empty(), "{what}:\n  {}\n", found.join("\n  "));
 }
 
@@ -62,7 +62,7 @@ fn line_of(text: &str, at: usize) -> usize {
 }
 
 /// The offsets at which `needle` occurs as a whole word.
-fn places(text: &str, needle: &str) -> Vec<usize> {
+fn find_word(text: &str, needle: &str) -> Vec<usize> {
     let is_word = |c: char| c.is_alphanumeric() || c == '_';
     let (first, last) = (needle.chars().next().unwrap(), needle.chars().next_back().unwrap());
     text.match_indices(needle)
@@ -95,7 +95,7 @@ fn files_are_short() {
         .filter(|&(_, lines)| lines > 600)
         .map(|(file, lines)| format!("{}: {lines} lines, at most 600", file.path))
         .collect();
-    none_of("a file is too long", &found);
+    assert_none("a file is too long", &found);
 }
 
 #[test]
@@ -105,7 +105,7 @@ fn files_say_what_they_are_for() {
         .filter(|file| !file.text.starts_with("//! "))
         .map(|file| file.path.clone())
         .collect();
-    none_of("a file has no `//!` head", &found);
+    assert_none("a file has no `//!` head", &found);
 }
 
 /// A file that no `mod` reaches is not compiled, and nobody notices.
@@ -141,7 +141,7 @@ fn files_are_reached() {
             found.push(file.path.clone());
         }
     }
-    none_of("a file belongs to no module", &found);
+    assert_none("a file belongs to no module", &found);
 }
 
 /// One word an idea: what Redis 7.0 calls master is not also called something else.
@@ -161,11 +161,11 @@ fn one_word_for_a_master() {
             continue;
         }
         let text = file.text.to_lowercase();
-        for at in places(&text, banned) {
+        for at in find_word(&text, banned) {
             found.push(format!("{}:{}", file.path, line_of(&text, at)));
         }
     }
-    none_of("the word is `master`", &found);
+    assert_none("the word is `master`", &found);
 }
 
 /// Nothing here knows the machine that it was written on.
@@ -195,13 +195,13 @@ fn no_machine_is_named() {
             }
         }
     }
-    none_of("a machine is named", &found);
+    assert_none("a machine is named", &found);
 }
 
 /// A repository is cloned by everybody: nothing in it is large, but for the page that the program brings along.
 #[test]
 fn no_file_is_large() {
-    let list = listed();
+    let list = tracked_paths();
     let found: Vec<String> = list
         .lines()
         .filter(|path| !path.starts_with("native/page/build-"))
@@ -209,7 +209,7 @@ fn no_file_is_large() {
         .filter(|&(_, size)| size > 200_000)
         .map(|(path, size)| format!("{path}: {size} bytes"))
         .collect();
-    none_of("a file is larger than 200 KB", &found);
+    assert_none("a file is larger than 200 KB", &found);
 }
 
 /// The top level is fixed: a newcomer reads it at a glance.
@@ -240,14 +240,14 @@ fn the_top_level_is_what_it_is() {
         "web",
         "xtask",
     ];
-    let list = listed();
+    let list = tracked_paths();
     let mut found: Vec<String> = list
         .lines()
         .map(|path| PathBuf::from(path).iter().next().unwrap().to_str().unwrap().to_owned())
         .filter(|top| !known.contains(&top.as_str()))
         .collect();
     found.dedup();
-    none_of("something new stands at the top level", &found);
+    assert_none("something new stands at the top level", &found);
 }
 
 /// Words that stop a reader whose second language is English. Ids may have them.
@@ -285,9 +285,9 @@ fn readers_are_told_in_plain_english() {
                 .split_once(" = ")
                 .filter(|_| file.path.ends_with(".ftl"))
                 .map_or(said, |it| it.1);
-            let words = hard.iter().filter(|word| !places(said, word).is_empty());
+            let words = hard.iter().filter(|word| !find_word(said, word).is_empty());
             found.extend(words.map(|word| format!("{}:{line}: `{word}`", file.path)));
         }
     }
-    none_of("say it as you would to a colleague", &found);
+    assert_none("say it as you would to a colleague", &found);
 }

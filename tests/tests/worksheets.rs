@@ -69,21 +69,25 @@ fn a_new_cluster_is_no_finished_sheet() {
     for make in [ServerKind::Slotscope, ServerKind::Redis] {
         let mut shell = Shell::open(make);
         for (done, step) in (1..).zip(&start) {
-            step.typed.iter().for_each(|typed| shell.types("start", typed));
+            step.commands.iter().for_each(|typed| shell.types("start", typed));
             for (ask, line, nodes) in ready.iter().filter(|_| done == start.len()) {
                 let call = format!("redis-cli --cluster call 127.0.0.1:7000 {ask}");
                 let command = format!("{call} | grep -c {line}");
                 let shows = nodes.to_string();
                 shell.types(
                     "start",
-                    &CommandLine { command, shows, proves: VerifyCondition::Nothing },
+                    &CommandLine {
+                        command,
+                        expected_output: shows,
+                        proves: VerifyCondition::Nothing,
+                    },
                 );
             }
             let (shell, start) = (&shell, &start);
             let is_unfinished = |lesson: &Lesson| {
                 let (good, output) = shell.verify(&lesson.id);
                 assert!(!good, "{make:?}, lesson {} after {done} steps: {output}", lesson.id);
-                let begins = lesson.hands.iter().zip(start).take_while(|(own, all)| own == all);
+                let begins = lesson.worksheet.iter().zip(start).take_while(|(own, all)| own == all);
                 if begins.count() == done {
                     assert!(
                         next_steps(&output).0 <= done + 1,
@@ -104,7 +108,7 @@ fn a_new_cluster_is_no_finished_sheet() {
 fn by_hand() -> Vec<Lesson> {
     let lessons = load_dir(&paths::root().join("tutorial/lessons")).unwrap();
     let english = lessons.into_iter().filter(|(lang, _)| lang == "en").map(|(_, lesson)| lesson);
-    let by_hand: Vec<Lesson> = english.filter(|lesson| !lesson.hands.is_empty()).collect();
+    let by_hand: Vec<Lesson> = english.filter(|lesson| !lesson.worksheet.is_empty()).collect();
     assert!(by_hand.len() >= 7, "{} lessons can be done by hand", by_hand.len());
     by_hand
 }
@@ -118,17 +122,17 @@ fn type_all(make: ServerKind) {
                     let mut shell = Shell::open(make);
                     let (id, port) = (&lesson.id, shell.ports[0].to_string());
                     shell.has_its_sheet(lesson);
-                    for (done, step) in lesson.hands.iter().enumerate() {
+                    for (done, step) in lesson.worksheet.iter().enumerate() {
                         shell.assert_next_step(lesson, done);
                         if done == 2 {
                             shell.is_in_the_table(
                                 id,
                                 &port,
-                                &format!(" 2 of {} ", lesson.hands.len()),
+                                &format!(" 2 of {} ", lesson.worksheet.len()),
                             );
                         }
-                        step.typed.iter().for_each(|typed| shell.types(id, typed));
-                        if step.words.contains("Ctrl-C") {
+                        step.commands.iter().for_each(|typed| shell.types(id, typed));
+                        if step.text.contains("Ctrl-C") {
                             shell.stops_second_terminal();
                         }
                     }
@@ -177,7 +181,8 @@ impl Shell {
 
     /// Types a line until it shows what it should: servers need a moment for some things.
     fn types(&mut self, lesson: &str, typed: &CommandLine) {
-        let (command, shows) = (self.translated(&typed.command), self.translated(&typed.shows));
+        let (command, shows) =
+            (self.translated(&typed.command), self.translated(&typed.expected_output));
         if command.contains(" -r -1 ") {
             // It runs until Ctrl-C, in a second terminal.
             self.run(&format!("{command} > second-terminal.txt 2>&1 &"));
@@ -211,7 +216,7 @@ impl Shell {
     fn has_its_sheet(&self, lesson: &Lesson) {
         let (_, sheet) =
             self.slotscope(&["sheet", &lesson.id, "--port", &self.ports[0].to_string()]);
-        for typed in lesson.hands.iter().flat_map(|step| &step.typed) {
+        for typed in lesson.worksheet.iter().flat_map(|step| &step.commands) {
             let line = format!("$ {}\n", self.translated(&typed.command));
             assert!(sheet.contains(&line), "lesson {}: no {line}in {sheet}", lesson.id);
         }
@@ -219,8 +224,8 @@ impl Shell {
 
     /// After `done` steps, `slotscope verify` names the next one, or succeeds if that is the last.
     fn assert_next_step(&self, lesson: &Lesson, done: usize) {
-        let (id, is_end) = (&lesson.id, done + 1 == lesson.hands.len());
-        let lines = lesson.hands[..done].last().into_iter().flat_map(|step| &step.typed);
+        let (id, is_end) = (&lesson.id, done + 1 == lesson.worksheet.len());
+        let lines = lesson.worksheet[..done].last().into_iter().flat_map(|step| &step.commands);
         let has_changed =
             lines.flat_map(|typed| typed.command.split(' ')).any(|word| CHANGES.contains(&word));
         let mut output = String::new();

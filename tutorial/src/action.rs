@@ -24,7 +24,7 @@ use crate::predicate::{Predicate, PredicateError};
 
 /// A parsed action line.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum Act {
+pub(crate) enum LessonAction {
     /// Simulator actions that happen at the same instant.
     World(Vec<Action>),
     /// Slot migrations, which run one after the other. Drills cannot use these.
@@ -42,7 +42,7 @@ pub(crate) enum Act {
 #[serde(rename_all = "snake_case")]
 pub enum Until {
     /// For this many milliseconds.
-    Passed(u64),
+    ElapsedMs(u64),
     /// Up to the first instant at which this predicate holds.
     Holds(String),
 }
@@ -51,18 +51,18 @@ impl Until {
     /// Parses a duration or a predicate.
     pub(crate) fn parse(text: &str) -> Result<Self, PredicateError> {
         Ok(match micros(text) {
-            Some(us) => Self::Passed(u64::from(us / 1000)),
+            Some(us) => Self::ElapsedMs(u64::from(us / 1000)),
             None => Self::Holds(Predicate::parse(text)?.text().into()),
         })
     }
 }
 
 /// The reader's input for each placeholder: name and value.
-pub type Filled = Vec<(String, String)>;
+pub type Inputs = Vec<(String, String)>;
 
 /// Replaces each `<name>` with the reader's input.
 #[must_use]
-pub(crate) fn fill(line: &str, inputs: &Filled) -> String {
+pub(crate) fn fill_placeholders(line: &str, inputs: &Inputs) -> String {
     let replace =
         |line: String, (name, value): &(String, String)| line.replace(&format!("<{name}>"), value);
     inputs.iter().fold(line.to_owned(), replace)
@@ -95,32 +95,32 @@ pub enum ActionError {
 }
 
 /// Parses a line. An input is always one argument, even if it contains spaces.
-pub(crate) fn parse(line: &str, plan: &Plan, inputs: &Filled) -> Result<Act, ActionError> {
+pub(crate) fn parse(line: &str, plan: &Plan, inputs: &Inputs) -> Result<LessonAction, ActionError> {
     if let Some(condition) = line.strip_prefix("wait ") {
-        return Ok(Act::Wait(Until::parse(condition)?));
+        return Ok(LessonAction::Wait(Until::parse(condition)?));
     }
     let mut owned = config::words(line).map_err(ActionError::Quoting)?;
     for arg in &mut owned {
-        *arg = fill(arg, inputs);
+        *arg = fill_placeholders(arg, inputs);
     }
     let args: Vec<&str> = owned.iter().map(String::as_str).collect();
     let ports: Vec<u16> = plan.nodes.iter().map(|node| node.port).collect();
     let actions = || parse_actions(&args, &ports).map_err(ActionError::Syntax);
     match args[..] {
-        ["say", "-c", _, ..] => Ok(Act::Say { follows: true, words: owned[2..].to_vec() }),
-        ["say", _, ..] => Ok(Act::Say { follows: false, words: owned[1..].to_vec() }),
-        [BEGIN_AGAIN] => Ok(Act::BeginAgain),
-        ["move", ..] => actions().map(Act::Move),
+        ["say", "-c", _, ..] => Ok(LessonAction::Say { follows: true, words: owned[2..].to_vec() }),
+        ["say", _, ..] => Ok(LessonAction::Say { follows: false, words: owned[1..].to_vec() }),
+        [BEGIN_AGAIN] => Ok(LessonAction::BeginAgain),
+        ["move", ..] => actions().map(LessonAction::Move),
         // Lessons and drills have a fixed set of hosts, and no events or views for these actions.
         ["add" | "remove" | "leave" | "loss" | "app-ends" | "type" | "interrupt", ..] => {
             Err(ActionError::Unsupported)
         }
-        _ => actions().map(Act::World),
+        _ => actions().map(LessonAction::World),
     }
 }
 
 /// The host with this port.
-pub(crate) fn host(plan: &Plan, port: u16) -> Option<HostIdx> {
+pub(crate) fn host_by_port(plan: &Plan, port: u16) -> Option<HostIdx> {
     let index = plan.nodes.iter().position(|node| node.port == port)?;
     u16::try_from(index).ok().map(HostIdx)
 }
@@ -131,7 +131,7 @@ mod tests {
 
     use super::*;
 
-    fn parse_line(line: &str) -> Result<Act, ActionError> {
+    fn parse_line(line: &str) -> Result<LessonAction, ActionError> {
         let inputs =
             vec![("key".to_owned(), "a b".to_owned()), ("by".to_owned(), "7001".to_owned())];
         parse(line, &Plan::cluster(1, 3, 0), &inputs)
@@ -139,7 +139,7 @@ mod tests {
 
     #[test]
     fn lines_are_actions() {
-        let world = |actions: &[Action]| Ok(Act::World(actions.to_vec()));
+        let world = |actions: &[Action]| Ok(LessonAction::World(actions.to_vec()));
         assert_eq!(parse_line("kill 7002"), world(&[Action::Kill(HostIdx(2))]));
         let (zero, one, two) = (HostIdx(0), HostIdx(1), HostIdx(2));
         let partition = Action::Partition(vec![vec![zero, one], vec![two]]);
@@ -148,11 +148,16 @@ mod tests {
         assert_eq!(parse_line("cut-line 7000 7002"), world(&both));
         let deaf = [Action::Cut(zero, two), Action::Cut(one, two)];
         assert_eq!(parse_line("deafen 7002"), world(&deaf));
-        assert!(matches!(parse_line("command all PING"), Ok(Act::World(all)) if all.len() == 3));
+        assert!(
+            matches!(parse_line("command all PING"), Ok(LessonAction::World(all)) if all.len() == 3)
+        );
         let moves = (5..=9).map(|slot| Action::Move(Slot::new(slot).unwrap(), zero)).collect();
-        assert_eq!(parse_line("move 5-9 7000"), Ok(Act::Move(moves)));
-        assert!(matches!(parse_line("say -c GET foo"), Ok(Act::Say { follows: true, .. })));
-        assert!(matches!(parse_line("wait T: saw Fail{7002}"), Ok(Act::Wait(_))));
+        assert_eq!(parse_line("move 5-9 7000"), Ok(LessonAction::Move(moves)));
+        assert!(matches!(
+            parse_line("say -c GET foo"),
+            Ok(LessonAction::Say { follows: true, .. })
+        ));
+        assert!(matches!(parse_line("wait T: saw Fail{7002}"), Ok(LessonAction::Wait(_))));
         for malformed in ["kill", "kill 7009", "wall", "move 9-5 7000", "wait T: saw Fial", "say"] {
             assert!(parse_line(malformed).is_err(), "{malformed}");
         }
@@ -196,7 +201,7 @@ mod tests {
         let words = vec!["SET".to_owned(), "a b".to_owned(), "1".to_owned()];
         assert_eq!(
             parse_line("command <by> SET <key> 1"),
-            Ok(Act::World(vec![Action::Command(HostIdx(1), words)]))
+            Ok(LessonAction::World(vec![Action::Command(HostIdx(1), words)]))
         );
     }
 }

@@ -21,19 +21,19 @@ mod world_rows;
 pub use action::Until;
 pub use lang::{Lang, Script};
 #[cfg(feature = "parse")]
-pub use lesson::markdown::{LessonError, Loaded, load_dir, load_each, load_situations};
+pub use lesson::markdown::{LessonError, LoadedLessons, load_dir, load_each, load_situations};
 pub use lesson::model::{
-    ActionButton, Blank, Check, Choice, CommandLine, Entry, Lesson, LinkTarget, NextLink, Quiz,
-    Screen, TimelineMoment, VerifyCondition, Viewpoint, WorksheetStep,
+    ActionButton, ButtonInput, Check, Choice, CommandLine, CourseEntry, Lesson, LinkTarget,
+    NextLink, Quiz, Screen, TimelineMoment, VerifyCondition, Viewpoint, WorksheetStep,
 };
-pub use lesson::plan::{Client, Clock, Highlight, Layer, Scene, Stretch};
+pub use lesson::plan::{ClientSetup, Highlight, Layer, Scene, ScreenPlan, Segment};
 #[cfg(feature = "parse")]
 pub use lesson::player::holds;
 pub use lesson::player::{
     LineRequest, Player, PlayerError, Press, ReaderClient, RecordedPress, ScreenPresses, Stop,
     StopContent, TypedLine, texts,
 };
-pub use lesson::runner::{CheckReport, CheckState, ClauseReport, Runner};
-pub use lesson::situation::{About, Rule, Situation};
+pub use lesson::runner::{CheckReport, CheckRunner, CheckState, ClauseReport};
+pub use lesson::situation::{FeaturedDecision, GuardDemo, Situation};
 pub use predicate::{Moment, refusal_id};
-pub use text::{Span, Text, plain};
+pub use text::{Span, Text, plain_text};

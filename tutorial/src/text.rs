@@ -61,7 +61,7 @@ pub enum Span {
 impl Span {
     /// The visible text, without formatting.
     #[must_use]
-    pub fn words(&self) -> &str {
+    pub fn text(&self) -> &str {
         match self {
             Self::Text { text }
             | Self::Code { text }
@@ -76,6 +76,6 @@ impl Span {
 
 /// The visible text, without formatting.
 #[must_use]
-pub fn plain(text: &Text) -> String {
-    text.iter().map(Span::words).collect()
+pub fn plain_text(text: &Text) -> String {
+    text.iter().map(Span::text).collect()
 }

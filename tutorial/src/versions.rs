@@ -137,14 +137,14 @@ pub struct LocalizedFact {
 impl LocalizedFact {
     /// The line that applies to this version.
     #[must_use]
-    pub fn on(&self, like: Like) -> &str {
+    pub fn line_for(&self, like: Like) -> &str {
         let line = self.line_by_version.get(like as usize).and_then(|index| self.lines.get(*index));
         line.map_or("", String::as_str)
     }
 
     /// Whether `lines` includes all lines of this fact.
     #[must_use]
-    pub fn is_among(&self, lines: &[String]) -> bool {
+    pub fn is_contained_in(&self, lines: &[String]) -> bool {
         self.lines.iter().all(|line| lines.contains(line))
     }
 }
@@ -311,7 +311,7 @@ mod tests {
             [0, 0, 2, 1]
         );
         let forget = fact("forget").unwrap().localize("zh");
-        assert!(forget.on(Like::Redis8).starts_with("Redis 7.2 起、Valkey 各版本：只在"));
+        assert!(forget.line_for(Like::Redis8).starts_with("Redis 7.2 起、Valkey 各版本：只在"));
     }
 
     #[test]

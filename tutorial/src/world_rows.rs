@@ -5,7 +5,7 @@ use slotscope_core::sim::{ClientPlan, NetPlan, NodePlan, Plan, Runs, syntax::par
 use crate::action::{self, micros};
 
 /// The plan that the rows start from.
-pub(crate) const fn empty() -> Plan {
+pub(crate) const fn empty_plan() -> Plan {
     Plan {
         seed: 0,
         nodes: Vec::new(),
@@ -16,7 +16,7 @@ pub(crate) const fn empty() -> Plan {
 }
 
 /// Applies a row to the plan. Returns `None` if the row is unknown or malformed.
-pub(crate) fn read(plan: &mut Plan, args: &[&str]) -> Option<()> {
+pub(crate) fn parse_row(plan: &mut Plan, args: &[&str]) -> Option<()> {
     match args {
         ["seed", n] => plan.seed = n.parse().ok()?,
         ["config", directive, value @ ..] if !value.is_empty() => {
@@ -34,7 +34,7 @@ pub(crate) fn read(plan: &mut Plan, args: &[&str]) -> Option<()> {
             plan.nodes.push(NodePlan { port, slots, master: None, runs: Runs::Member });
         }
         ["node", port, "replicates", master_port] => {
-            let master = Some(action::host(plan, master_port.parse().ok()?)?);
+            let master = Some(action::host_by_port(plan, master_port.parse().ok()?)?);
             let port = port.parse().ok()?;
             plan.nodes.push(NodePlan { port, slots: Vec::new(), master, runs: Runs::Member });
         }
@@ -48,12 +48,12 @@ pub(crate) fn read(plan: &mut Plan, args: &[&str]) -> Option<()> {
             plan.nodes.push(NodePlan { port, slots, master: None, runs: Runs::Single });
         }
         ["node", port, "copies", master_port] => {
-            let master = Some(action::host(plan, master_port.parse().ok()?)?);
+            let master = Some(action::host_by_port(plan, master_port.parse().ok()?)?);
             let (port, slots) = (port.parse().ok()?, Vec::new());
             plan.nodes.push(NodePlan { port, slots, master, runs: Runs::Single });
         }
         ["sentinel", port, "watches", master_port, "quorum", quorum] => {
-            let master = Some(action::host(plan, master_port.parse().ok()?)?);
+            let master = Some(action::host_by_port(plan, master_port.parse().ok()?)?);
             let (port, slots) = (port.parse().ok()?, Vec::new());
             let runs = Runs::Sentinel { quorum: quorum.parse().ok()? };
             plan.nodes.push(NodePlan { port, slots, master, runs });

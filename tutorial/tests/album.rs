@@ -15,11 +15,11 @@ const FORGET: usize = 3;
 const RESET: usize = 4;
 
 fn request_votes(port: &str) -> Press {
-    Press::Deed(REQUEST_VOTES, vec![("node".into(), port.into())])
+    Press::Button(REQUEST_VOTES, vec![("node".into(), port.into())])
 }
 
 fn press(button: usize) -> Press {
-    Press::Deed(button, Vec::new())
+    Press::Button(button, Vec::new())
 }
 
 /// Plays the lesson with right answers up to the album's screen.
@@ -29,17 +29,17 @@ fn open_album_screen() -> Player {
     let lesson: Lesson = lessons.find(|lesson| lesson.album().next().is_some()).unwrap();
     let mut player = Player::open(Rc::new(lesson)).unwrap();
     loop {
-        let screen = player.screen(player.last()).clone();
+        let screen = player.screen(player.current_stop()).clone();
         if screen.checks.iter().any(|check| check.album) {
             return player;
         }
-        let next = match player.last().face {
+        let next = match player.current_stop().content {
             StopContent::Asked(quiz) => {
-                let right = screen.quizzes[quiz].choices.iter().position(|choice| choice.right);
+                let right = screen.quizzes[quiz].choices.iter().position(|choice| choice.is_right);
                 Press::Answer(right.unwrap())
             }
-            StopContent::Told | StopContent::Answered { .. } if screen.deeds.is_empty() => {
-                Press::On
+            StopContent::Told | StopContent::Answered { .. } if screen.buttons.is_empty() => {
+                Press::Next
             }
             StopContent::Told | StopContent::Answered { .. } => press(0),
         };

@@ -21,7 +21,7 @@ use std::{cmp::Reverse, env, fs, path::Path, rc::Rc};
 
 use slotscope_tutorial::{
     Lang,
-    drill::{Debrief, Drill, DrillSession, Flaw, Folder, Step, Variant, Verdict, clock},
+    drill::{Debrief, Drill, DrillSession, Flaw, Folder, Step, Variant, Verdict, format_clock},
 };
 
 /// The folder as it is on the disk now, with all of its runs.
@@ -36,36 +36,36 @@ fn read_folder(path: &Path) -> Folder {
 }
 
 fn begin(folder: &Folder, variant: &Variant) -> DrillSession {
-    let drill = Drill::read(folder, variant, Lang::En).unwrap_or_else(|error| panic!("{error}"));
-    DrillSession::begin(Rc::new(drill)).unwrap()
+    let drill = Drill::load(folder, variant, Lang::En).unwrap_or_else(|error| panic!("{error}"));
+    DrillSession::start(Rc::new(drill)).unwrap()
 }
 
 /// A session of a built-in drill after these lines.
 fn session_after(name: &str, lines: &[&str]) -> DrillSession {
     let steps: Vec<Step> = lines.iter().map(|line| Step::Line((*line).into())).collect();
-    begin(&Folder::named(name).unwrap(), &Variant::default()).with(&steps)
+    begin(&Folder::find(name).unwrap(), &Variant::default()).replay(&steps)
 }
 
 /// Plays a run file, and records each expected output that is missing.
 fn play(mut session: DrillSession, text: &str, failures: &mut Vec<String>) -> Debrief {
     for row in text.lines() {
         if let Some(wanted) = row.strip_prefix("> ") {
-            let output = &session.entries().last().unwrap().said;
+            let output = &session.entries().last().unwrap().output;
             failures.extend(
                 (!output.contains(wanted)).then(|| format!("`{wanted}` is not in:\n{output}")),
             );
-        } else if let Some(step) = Step::read_all(row).unwrap().pop() {
-            let entry = session.take(step).unwrap();
+        } else if let Some(step) = Step::parse_all(row).unwrap().pop() {
+            let entry = session.execute(step).unwrap();
             if env::var_os("TRACE").is_some() {
-                println!("{} {row}\n{}", clock(entry.at), entry.said);
+                println!("{} {row}\n{}", format_clock(entry.at), entry.output);
             }
         }
     }
-    Debrief::of(session)
+    Debrief::new(session)
 }
 
 fn expectation(debrief: &Debrief) -> String {
-    let judgement = &debrief.own.judgement;
+    let judgement = &debrief.outcome.judgement;
     expect_row(debrief, judgement.verdict(), judgement.flaws.iter())
 }
 
@@ -76,9 +76,9 @@ fn legacy_expectation(debrief: &Debrief) -> (Verdict, String) {
         Verdict::Lost => Verdict::Holds,
         other => other,
     };
-    let flaws = debrief.own.judgement.flaws.iter();
+    let flaws = debrief.outcome.judgement.flaws.iter();
     let mut flaws: Vec<&Flaw> = flaws.filter(|flaw| !matches!(flaw, Flaw::Orphaned(..))).collect();
-    flaws.sort_by_key(|flaw| (Reverse(verdict(flaw)), !matches!(flaw, Flaw::AgainSlow(_))));
+    flaws.sort_by_key(|flaw| (Reverse(verdict(flaw)), !matches!(flaw, Flaw::SlowRecovery(_))));
     let verdict = flaws.first().map_or(Verdict::Quiet, |flaw| verdict(flaw));
     (verdict, expect_row(debrief, verdict, flaws.into_iter()))
 }
@@ -88,7 +88,7 @@ fn expect_row<'a>(
     verdict: Verdict,
     flaws: impl Iterator<Item = &'a Flaw>,
 ) -> String {
-    let impact = debrief.own.findings.impact;
+    let impact = debrief.outcome.findings.impact;
     let mut ids: Vec<&str> = flaws.map(Flaw::id).collect();
     ids.dedup();
     ids.insert(0, verdict.id());
@@ -104,9 +104,9 @@ fn runs_end_as_written(id: &str) {
         let variant = Variant { twist, ..Variant::default() };
         println!("===== {id}/{name}");
         let debrief = play(begin(&folder, &variant), text, &mut failures);
-        let (found, mut verdict) = (expectation(&debrief), debrief.own.judgement.verdict());
+        let (found, mut verdict) = (expectation(&debrief), debrief.outcome.judgement.verdict());
         let earlier = legacy_expectation(&debrief);
-        println!("{found}   again: {:?}", debrief.own.findings.again);
+        println!("{found}   again: {:?}", debrief.outcome.findings.second_fault);
         if env::var_os("UPDATE").is_some() {
             let kept = text.lines().filter(|row| !row.starts_with("expect "));
             let text = kept.chain([found.as_str(), ""]).collect::<Vec<_>>().join("\n");
@@ -128,10 +128,10 @@ fn runs_end_as_written(id: &str) {
             let variant = Variant { seed: 202_612, ..variant };
             let shuffled = play(
                 begin(&folder, &variant),
-                &Drill::recast(&folder, &variant, text),
+                &Drill::remap_ports(&folder, &variant, text),
                 &mut failures,
             );
-            if shuffled.own.judgement.verdict() != Verdict::Quiet {
+            if shuffled.outcome.judgement.verdict() != Verdict::Quiet {
                 failures.push(format!("{name} on other ports: {}", expectation(&shuffled)));
             }
         }
@@ -142,7 +142,7 @@ fn runs_end_as_written(id: &str) {
 #[test]
 fn every_run_ends_as_written() {
     let only = env::var("DRILL").unwrap_or_default();
-    let drills = Folder::shelf();
+    let drills = Folder::built_in();
     assert!(
         drills.iter().any(|folder| folder.id.starts_with(&only)),
         "DRILL={only} names no drill"

@@ -18,7 +18,7 @@ use slotscope_tutorial::{
     Lang, Lesson, Player, Press, Screen, Span, StopContent, Text,
     i18n::{Catalog, LOCALES},
     lesson::{compat, embedded::SHEETS},
-    load_dir, plain, texts, versions,
+    load_dir, plain_text, texts, versions,
 };
 
 fn lessons() -> Vec<(String, Lesson)> {
@@ -94,7 +94,7 @@ fn translations_differ_only_in_their_text() {
         assert!(["en", "zh"].iter().all(|lang| languages.contains_key(*lang)), "lesson {id}");
         let of = |lang: &str| {
             let lesson =
-                Lesson { can: String::new(), hands: Vec::new(), ..languages[lang].clone() };
+                Lesson { goal: String::new(), worksheet: Vec::new(), ..languages[lang].clone() };
             shape(&serde_json::to_value(lesson).unwrap())
         };
         let screens = |shape: &Value| shape["screens"].as_array().unwrap().clone();
@@ -112,7 +112,7 @@ fn translations_differ_only_in_their_text() {
 #[test]
 fn all_languages_of_a_screen_name_the_same_servers() {
     let ports = |screen: &Screen| -> BTreeSet<String> {
-        let words: Vec<String> = all_texts(screen).into_iter().map(plain).collect();
+        let words: Vec<String> = all_texts(screen).into_iter().map(plain_text).collect();
         let numbers = words.iter().flat_map(|words| words.split(|c: char| !c.is_ascii_digit()));
         numbers.filter(|it| it.len() == 4 && it.starts_with("70")).map(String::from).collect()
     };
@@ -135,7 +135,7 @@ fn chinese_has_its_own_punctuation() {
     let mut found = Vec::new();
     for (_, lesson) in lessons().into_iter().filter(|(lang, _)| lang == "zh") {
         for text in lesson.screens.iter().flat_map(all_texts) {
-            let text = plain(text);
+            let text = plain_text(text);
             let letters: Vec<char> = text.chars().collect();
             for pair in letters.windows(2) {
                 let (one, next) = (pair[0], pair[1]);
@@ -161,7 +161,7 @@ fn chinese_avoids_banned_words() {
     let mut found = Vec::new();
     for (_, lesson) in lessons().into_iter().filter(|(lang, _)| lang == "zh") {
         for text in lesson.screens.iter().flat_map(all_texts) {
-            let text = plain(text);
+            let text = plain_text(text);
             let words = banned.iter().filter(|word| text.contains(**word));
             found.extend(words.map(|word| format!("{}: `{word}` in {text}", lesson.id)));
         }
@@ -186,11 +186,11 @@ fn a_term_is_introduced_once() {
 fn all_texts(screen: &Screen) -> Vec<&Text> {
     let mut all = texts(screen, StopContent::Told);
     for quiz in &screen.quizzes {
-        all.extend([&quiz.lead, &quiz.question, &quiz.rule, &quiz.meanwhile]);
-        all.extend(quiz.choices.iter().flat_map(|choice| [&choice.text, &choice.why]));
+        all.extend([&quiz.intro, &quiz.question, &quiz.explanation, &quiz.caption]);
+        all.extend(quiz.choices.iter().flat_map(|choice| [&choice.text, &choice.feedback]));
     }
-    all.push(&screen.meanwhile);
-    all.extend(screen.deeds.iter().map(|button| &button.meanwhile));
+    all.push(&screen.caption);
+    all.extend(screen.buttons.iter().map(|button| &button.caption));
     all.extend(screen.checks.iter().flat_map(|check| &check.hints));
     all
 }
@@ -270,12 +270,12 @@ fn every_screen_that_was_released_has_a_successor() {
     let mut problems = Vec::new();
     for (_, lesson) in lessons().into_iter().filter(|(lang, _)| lang == "en") {
         for old in compat::screens(&lesson.id) {
-            let Some(at) = lesson.place(&old.id) else {
+            let Some(at) = lesson.screen_index(&old.id) else {
                 let what = format!("lesson {}: the screen `{}` is gone", lesson.id, old.id);
                 problems.push(format!("{what}. Which one has its idea? It says `was {}`", old.id));
                 continue;
             };
-            let gone = old.checks.iter().filter(|id| lesson.check_of(id).is_none());
+            let gone = old.checks.iter().filter(|id| lesson.find_check(id).is_none());
             if !lesson.screens[at].checks.is_empty() {
                 problems.extend(gone.map(|id| {
                     format!(
@@ -294,36 +294,36 @@ fn every_screen_that_was_released_has_a_successor() {
 fn progress_survives_changes_to_a_lesson() {
     let (_, lesson) = lessons().into_iter().find(|(_, lesson)| lesson.id == "09").unwrap();
     let mut reader = Player::open(Rc::new(lesson.clone())).unwrap();
-    let button = Press::Deed(0, Vec::new());
+    let button = Press::Button(0, Vec::new());
     for press in [
         &button,
         &button,
-        &Press::On,
+        &Press::Next,
         &Press::Answer(1),
-        &Press::Again,
+        &Press::SecondQuiz,
         &Press::Answer(1),
-        &Press::On,
+        &Press::Next,
     ] {
         reader.press(press).unwrap();
     }
-    let history = reader.way();
+    let history = reader.history();
     assert_eq!(history.last().unwrap().screen, "votes");
-    let unchanged = Player::follow(&Rc::new(lesson.clone()), &history).unwrap();
+    let unchanged = Player::restore(&Rc::new(lesson.clone()), &history).unwrap();
     assert_eq!((unchanged.presses(), unchanged.stops()), (reader.presses(), reader.stops()));
 
     let mut changed = lesson;
-    let place = |lesson: &Lesson, id: &str| lesson.place(id).unwrap();
+    let place = |lesson: &Lesson, id: &str| lesson.screen_index(id).unwrap();
     let (first, votes) = (place(&changed, "first"), place(&changed, "votes"));
     changed.screens[votes].id = "ballot".into();
-    changed.screens[votes].clock.was.push("votes".into());
+    changed.screens[votes].plan.former_ids.push("votes".into());
     changed.screens[first].quizzes[0].choices.reverse();
     let new = Screen { id: "new".into(), title: "New".into(), ..Screen::default() };
     changed.screens.insert(first, new);
-    let restored = Player::follow(&Rc::new(changed), &history).unwrap();
-    assert_eq!(restored.screen(restored.last()).id, "ballot");
+    let restored = Player::restore(&Rc::new(changed), &history).unwrap();
+    assert_eq!(restored.screen(restored.current_stop()).id, "ballot");
     // Wrong answers stay wrong.
     let answered = |player: &Player| {
-        let contents = player.stops().iter().map(|stop| stop.face);
+        let contents = player.stops().iter().map(|stop| stop.content);
         contents.filter(|face| matches!(face, StopContent::Answered { .. })).collect::<Vec<_>>()
     };
     let is_right = |face: &StopContent| matches!(face, StopContent::Answered { choice, right, .. } if Some(*choice) == *right);
@@ -336,17 +336,17 @@ fn progress_survives_changes_to_a_lesson() {
 fn a_transition_has_its_own_caption() {
     let (_, lesson) = lessons().into_iter().find(|(_, lesson)| lesson.id == "09").unwrap();
     let mut changed = lesson.clone();
-    changed.screens[1].meanwhile = vec![Span::Text { text: "Silence.".into() }];
+    changed.screens[1].caption = vec![Span::Text { text: "Silence.".into() }];
     let captions = |lesson: Lesson| {
         let mut reader = Player::open(Rc::new(lesson)).unwrap();
-        for press in [Press::Deed(0, Vec::new()), Press::On, Press::On, Press::Answer(0)] {
+        for press in [Press::Button(0, Vec::new()), Press::Next, Press::Next, Press::Answer(0)] {
             reader.press(&press).unwrap();
         }
-        (1..5).map(|stop| plain(&reader.meanwhile(stop))).collect::<Vec<_>>()
+        (1..5).map(|stop| plain_text(&reader.caption(stop))).collect::<Vec<_>>()
     };
     let (screens, question) = (&lesson.screens, &lesson.screens[3].quizzes[0].question);
-    let button = |screen: usize| plain(&screens[screen].deeds[0].label);
-    let expected = [button(0), button(1), screens[3].title.clone(), plain(question)];
+    let button = |screen: usize| plain_text(&screens[screen].buttons[0].label);
+    let expected = [button(0), button(1), screens[3].title.clone(), plain_text(question)];
     assert_eq!(captions(lesson.clone()), expected);
     assert_eq!(captions(changed)[0], "Silence.");
 }

@@ -35,7 +35,7 @@ fn every_line_is_explained_in_every_language() {
             lines += 1;
             for lang in Lang::ALL {
                 let group = line(lang, text);
-                if group.weight == Weight::Unknown || group.words.is_empty() {
+                if group.weight == Weight::Unknown || group.explanation.is_empty() {
                     wrong.push(format!("{lang:?} {}: {text}", path.file_stem().unwrap().display()));
                 }
             }
@@ -50,7 +50,7 @@ fn every_line_is_explained_in_every_language() {
 fn a_line_leads_to_the_decision_that_wrote_it() {
     let mut seen = BTreeSet::new();
     for one in load_situations(&crate_path("situations")).unwrap() {
-        let (_, situation) = &one.langs[0];
+        let (_, situation) = &one.translations[0];
         let world = World::replay(situation.plan.clone(), &situation.journal, one.ends.0).unwrap();
         for record in world.records(0) {
             let What::Decided(reason) = &record.what else { continue };
@@ -61,7 +61,7 @@ fn a_line_leads_to_the_decision_that_wrote_it() {
                 "election.waits.too-soon" => "election.waits.expired",
                 id => id,
             };
-            assert_eq!(line(Lang::En, &text).rule, id, "{text}");
+            assert_eq!(line(Lang::En, &text).decision, id, "{text}");
             seen.insert(id);
         }
     }

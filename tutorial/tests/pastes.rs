@@ -73,7 +73,7 @@ fn assert_verdict(text: &str, state: State, id: &str) {
     assert_eq!((status.state, answer.id.as_str()), (state, id), "{}\n{text}", status.text);
     assert!(status.text.starts_with(&state.id().to_uppercase()), "{}", status.text);
     let output =
-        format!("{} {} {} {}", status.text, answer.what.text, answer.why.text, answer.next.text);
+        format!("{} {} {} {}", status.text, answer.what.text, answer.why.text, answer.advice.text);
     assert!(!output.replace("{user:7}", "").contains('{'), "a variable has no value: {output}");
 }
 
@@ -335,8 +335,9 @@ fn a_running_cluster_is_judged_by_all_its_nodes() {
     let healthy = snapshot("up nodes raw", "up replication raw");
     let id = &healthy.nodes[..40];
     let state = |nodes: &[(&RemoteSnapshot, bool)]| {
-        let nodes = nodes.iter().map(|&(told, is_answering)| LiveNode { id, told, is_answering });
-        LiveStatus::of(&nodes.collect::<Vec<_>>()).state()
+        let nodes =
+            nodes.iter().map(|&(told, is_answering)| LiveNode { id, snapshot: told, is_answering });
+        LiveStatus::from_nodes(&nodes.collect::<Vec<_>>()).state()
     };
     assert_eq!(state(&[(&healthy, true)]), Up);
     assert_eq!(state(&[(&healthy, true), (&healthy, false)]), Degraded);

@@ -11,7 +11,7 @@ use slotscope_core::{
     node::Snapshot,
     sim::{Change, HostIdx, Search, What, World},
 };
-use slotscope_tutorial::{About, Player, Press, StopContent, load_dir, load_situations};
+use slotscope_tutorial::{FeaturedDecision, Player, Press, StopContent, load_dir, load_situations};
 
 /// The id prefixes of refusals and delays.
 const REFUSAL_PREFIXES: &[&str] = &[
@@ -60,21 +60,24 @@ fn collect_reasons(world: &World, seen: &mut Ids) {
 /// Plays a lesson with the first choice of each quiz and the last value of each input.
 fn walk(mut player: Player, seen: &mut Ids) {
     loop {
-        let screen = player.screen(player.last()).clone();
-        let button = screen.deeds.iter().position(|button| button.task.is_none());
-        let next = match (player.last().face, button) {
+        let screen = player.screen(player.current_stop()).clone();
+        let button = screen.buttons.iter().position(|button| button.task.is_none());
+        let next = match (player.current_stop().content, button) {
             // After the wrong column, pick the other one.
-            (StopContent::Asked(_), _) => Press::Answer(usize::from(player.last().missed)),
-            (_, None) => Press::On,
+            (StopContent::Asked(_), _) => {
+                Press::Answer(usize::from(player.current_stop().is_missorted))
+            }
+            (_, None) => Press::Next,
             (_, Some(at)) => {
-                let blanks = screen.deeds[at].blanks.iter();
+                let blanks = screen.buttons[at].inputs.iter();
                 let fill = |name: &String, values: &[String]| {
                     (name.clone(), values.last().cloned().unwrap_or_default())
                 };
-                Press::Deed(at, blanks.map(|input| fill(&input.name, &input.values)).collect())
+                Press::Button(at, blanks.map(|input| fill(&input.name, &input.values)).collect())
             }
         };
-        if player.last().screen + 1 == player.lesson().screens.len() || player.press(&next).is_err()
+        if player.current_stop().screen + 1 == player.lesson().screens.len()
+            || player.press(&next).is_err()
         {
             break;
         }
@@ -95,7 +98,7 @@ fn every_refusal_occurs_in_a_lesson_or_situation() {
         }
     }
     for loaded in load_situations(&folder("situations")).unwrap() {
-        let (_, situation) = &loaded.langs[0];
+        let (_, situation) = &loaded.translations[0];
         let (plan, journal) = (situation.plan.clone(), &situation.journal);
         let mut world = World::replay(plan, journal, situation.at).unwrap();
         while world.now() < loaded.ends.0 {
@@ -128,7 +131,7 @@ fn faults(world: &World) -> BTreeSet<String> {
 fn no_counterfactual_adds_a_fault() {
     let (mut tried, mut problems) = (0, Vec::new());
     for loaded in load_situations(&folder("situations")).unwrap() {
-        let (_, situation) = &loaded.langs[0];
+        let (_, situation) = &loaded.translations[0];
         let (plan, journal) = (situation.plan.clone(), &situation.journal);
         let world = World::replay(plan, journal, situation.at).unwrap();
         let before = faults(&world);
@@ -164,13 +167,13 @@ fn no_counterfactual_adds_a_fault() {
 fn each_demonstrated_decision_has_a_counterfactual() {
     let (mut refusals, mut problems) = (0, Vec::new());
     for loaded in load_situations(&folder("situations")).unwrap() {
-        let (_, situation) = &loaded.langs[0];
+        let (_, situation) = &loaded.translations[0];
         let Some(about) = situation.about else { continue };
         let (plan, journal) = (situation.plan.clone(), &situation.journal);
         let world = World::replay(plan, journal, situation.at).unwrap();
         let (host, reason): (HostIdx, Reason) = match about {
-            About::Asked(host, why) => (host, world.why(host, why).unwrap()),
-            About::Decided(seq) => {
+            FeaturedDecision::Asked(host, why) => (host, world.why(host, why).unwrap()),
+            FeaturedDecision::Decided(seq) => {
                 let record = world.records(seq).first().unwrap();
                 let What::Decided(reason) = &record.what else { unreachable!("{record:?}") };
                 (record.host.unwrap(), reason.clone())

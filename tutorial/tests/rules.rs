@@ -30,15 +30,15 @@ fn each_guard_has_a_situation_that_differs_without_it() {
     let (mut seen, mut broken, mut problems) = (BTreeSet::new(), 0, Vec::new());
     for item in load_situations(&Path::new(env!("CARGO_MANIFEST_DIR")).join("situations")).unwrap()
     {
-        let (_, situation) = &item.langs[0];
-        let Some(rule) = &situation.rule else { continue };
+        let (_, situation) = &item.translations[0];
+        let Some(rule) = &situation.guard_demo else { continue };
         let ends = item.ends.0;
         let (with, without) =
             (play(situation, ends, None), play(situation, ends, Some(&rule.guard)));
         let same = |(a, b): &(&Record, &Record)| (a.at, a.host, &a.what) == (b.at, b.host, &b.what);
         let differs = decisions(&with).zip(decisions(&without)).find(|pair| !same(pair));
         let invariant =
-            Invariant::ALL.into_iter().find(|item| Some(item.id()) == rule.promise.as_deref());
+            Invariant::ALL.into_iter().find(|item| Some(item.id()) == rule.invariant.as_deref());
         let states = invariant.map(|invariant| (with.keeps(invariant), without.keeps(invariant)));
         let first = differs.as_ref().map(|(a, b)| (a.at, &a.what, &b.what));
         println!("{} {}: {states:?} {first:?}", situation.id, rule.guard);

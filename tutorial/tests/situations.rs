@@ -15,8 +15,12 @@ fn each_situation_ends_as_predicted() {
     assert!(all.len() >= 10, "a shelf has at least ten");
     let mut problems = Vec::new();
     for loaded in &all {
-        let (_, situation) = &loaded.langs[0];
-        assert!(loaded.langs.iter().any(|(lang, _)| lang == "zh"), "{}: no Chinese", situation.id);
+        let (_, situation) = &loaded.translations[0];
+        assert!(
+            loaded.translations.iter().any(|(lang, _)| lang == "zh"),
+            "{}: no Chinese",
+            situation.id
+        );
         let mut world =
             World::replay(situation.plan.clone(), &situation.journal, situation.at).unwrap();
         let (at, predicate) = &loaded.ends;
@@ -25,12 +29,14 @@ fn each_situation_ends_as_predicted() {
         if !is_met || !world.violations().is_empty() {
             problems.push(format!("{}: not `{predicate:?}` at {at}", situation.id));
         }
-        let Some(version) = &situation.beside else { continue };
+        let Some(version) = &situation.compared_version else { continue };
         let mut plan = situation.plan.clone();
         plan.config.push(("slotscope-like".into(), version.clone()));
         let other = World::replay(plan, &situation.journal, *at).unwrap();
-        let other_predicate =
-            loaded.beside.as_ref().expect("what is compared says how the other side ends");
+        let other_predicate = loaded
+            .compared_outcome
+            .as_ref()
+            .expect("what is compared says how the other side ends");
         if !holds(other_predicate, &other).unwrap() || !other.violations().is_empty() {
             problems
                 .push(format!("{}: under {version} not `{other_predicate}` at {at}", situation.id));

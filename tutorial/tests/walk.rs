@@ -13,7 +13,7 @@ use std::{collections::BTreeMap, path::Path, rc::Rc, time::Instant};
 use slotscope_core::{sim::What, time::Instant as WorldTime};
 use slotscope_tutorial::{
     ActionButton, Check, Layer, Lesson, LinkTarget, Player, Press, Quiz, Screen, Span, Stop,
-    StopContent, Text, TimelineMoment, load_dir, plain, texts,
+    StopContent, Text, TimelineMoment, load_dir, plain_text, texts,
 };
 
 /// Words on a screen; a Chinese character counts as one.
@@ -69,8 +69,8 @@ fn trace(player: &Player) {
     if std::env::var_os("TRACE").is_none() {
         return;
     }
-    let (stop, screen) = (player.last(), player.screen(player.last()));
-    println!("{} {:?}, from {} to {}", screen.id, stop.face, stop.from, stop.at);
+    let (stop, screen) = (player.current_stop(), player.screen(player.current_stop()));
+    println!("{} {:?}, from {} to {}", screen.id, stop.content, stop.from, stop.at);
     let mut world = player.world(stop);
     world.seek(stop.at);
     for record in world.records(0).iter().filter(|record| record.at > stop.from) {
@@ -86,17 +86,17 @@ fn trace(player: &Player) {
 fn check_structure(lesson: &Lesson, ids: &[String], problems: &mut Problems) {
     let mut passive_screens = 0;
     for screen in &lesson.screens {
-        let acts =
-            screen.deeds.iter().any(|button| !button.acts.is_empty()) || !screen.quizzes.is_empty();
-        let is_interactive = acts || screen.clock.free || !screen.doors.is_empty();
+        let acts = screen.buttons.iter().any(|button| !button.actions.is_empty())
+            || !screen.quizzes.is_empty();
+        let is_interactive = acts || screen.plan.is_free_play || !screen.next_links.is_empty();
         passive_screens = if is_interactive { 0 } else { passive_screens + 1 };
         if passive_screens == 3 {
             problems.add(lesson, screen, "three screens in a row without a deed or a question");
         }
-        if screen.quizzes.len() > 2 && !screen.quizzes[0].sorts {
+        if screen.quizzes.len() > 2 && !screen.quizzes[0].is_sort {
             problems.add(lesson, screen, "more than a question and its second situation");
         }
-        for span in screen.told.iter().flatten() {
+        for span in screen.paragraphs.iter().flatten() {
             // A repair procedure opens beside the lesson, for the reader's own cluster.
             if let Span::Link { to, .. } = span
                 && !to.starts_with("#/repairs/")
@@ -106,23 +106,23 @@ fn check_structure(lesson: &Lesson, ids: &[String], problems: &mut Problems) {
         }
     }
     let Some(last) = lesson.screens.last() else { return };
-    if !(2..=3).contains(&last.doors.len()) {
+    if !(2..=3).contains(&last.next_links.len()) {
         problems.add(lesson, last, "the last screen has two or three doors");
     }
     let next = ids.iter().skip_while(|id| **id != lesson.id).nth(1);
-    let first = last.doors.first().map(|link| &link.to);
+    let first = last.next_links.first().map(|link| &link.to);
     if let Some(next) = next.filter(|next| first != Some(&LinkTarget::Lesson((*next).clone()))) {
         problems.add(lesson, last, format!("the first door is `to: next`, to lesson {next}"));
     }
-    for link in &last.doors {
+    for link in &last.next_links {
         match &link.to {
             LinkTarget::Lesson(id) if !ids.contains(id) => {
                 problems.add(lesson, last, format!("there is no lesson {id}"));
             }
-            LinkTarget::Lab(Some(scene)) if lesson.scene(Some(scene)).is_none() => {
+            LinkTarget::Lab(Some(scene)) if lesson.scene_index(Some(scene)).is_none() => {
                 problems.add(lesson, last, format!("there is no scene {scene}"));
             }
-            LinkTarget::Lab(_) if link.done.is_empty() && lesson.part > 0 => {
+            LinkTarget::Lab(_) if link.goal.is_empty() && lesson.part > 0 => {
                 problems.add(lesson, last, "a door into the lab has a goal: `done`");
             }
             LinkTarget::Situation(name) => {
@@ -134,7 +134,7 @@ fn check_structure(lesson: &Lesson, ids: &[String], problems: &mut Problems) {
             LinkTarget::Lesson(_) | LinkTarget::Map | LinkTarget::Lab(_) => {}
         }
     }
-    if last.leaves_out.is_empty() && lesson.part > 0 {
+    if last.simplifications.is_empty() && lesson.part > 0 {
         problems.add(lesson, last, "the last screen says what the model leaves out");
     }
 }
@@ -142,10 +142,10 @@ fn check_structure(lesson: &Lesson, ids: &[String], problems: &mut Problems) {
 /// Plays the lesson with right answers, and also tries every other answer.
 fn walk(lesson: &Rc<Lesson>, problems: &mut Problems) -> usize {
     let mut player = Player::open(Rc::clone(lesson)).unwrap();
-    if lesson.screens[0].clock.runs {
+    if lesson.screens[0].plan.keeps_running {
         for n in 1..KILLS {
             let mut early = player.clone();
-            let at = early.last().at.plus_ms(n * BETWEEN_KILLS_MS);
+            let at = early.current_stop().at.plus_ms(n * BETWEEN_KILLS_MS);
             early.catch_up(at);
             play_to_end(&mut early, problems, false);
         }
@@ -167,16 +167,16 @@ fn play_to_end(player: &mut Player, problems: &mut Problems, every_answer: bool)
         check_text(player, problems);
         trace(player);
         stops += 1;
-        let stop = player.last().clone();
+        let stop = player.current_stop().clone();
         let screen = player.screen(&stop).clone();
         let lesson = player.lesson().clone();
-        if let StopContent::Asked(quiz) = stop.face {
+        if let StopContent::Asked(quiz) = stop.content {
             let quiz = &screen.quizzes[quiz];
-            if quiz.sorts {
+            if quiz.is_sort {
                 stops += sort_fact(player, quiz, problems);
                 continue;
             }
-            if quiz.rule.is_empty() {
+            if quiz.explanation.is_empty() {
                 for choice in 1..quiz.choices.len() {
                     press(&mut player.clone(), &Press::Answer(choice), problems);
                 }
@@ -184,9 +184,12 @@ fn play_to_end(player: &mut Player, problems: &mut Problems, every_answer: bool)
                 continue;
             }
             press(player, &Press::Answer(0), problems);
-            let StopContent::Answered { right, .. } = player.last().face else { continue };
+            let StopContent::Answered { right, .. } = player.current_stop().content else {
+                continue;
+            };
             let Some(right) = right else {
-                let problem = format!("not exactly one answer is right: {}", plain(&quiz.question));
+                let problem =
+                    format!("not exactly one answer is right: {}", plain_text(&quiz.question));
                 problems.add(&lesson, &screen, problem);
                 continue;
             };
@@ -194,19 +197,19 @@ fn play_to_end(player: &mut Player, problems: &mut Problems, every_answer: bool)
             let mut is_tried = !every_answer || screen.quizzes.len() < 2;
             for choice in (0..quiz.choices.len()).filter(|choice| *choice != right) {
                 let mut other = player.clone();
-                other.instead(choice);
+                other.replace_answer(choice);
                 check_text(&other, problems);
                 stops += 1;
                 if !core::mem::replace(&mut is_tried, true) {
-                    press(&mut other, &Press::Again, problems);
+                    press(&mut other, &Press::SecondQuiz, problems);
                     play_second_quiz(&mut other, problems, &mut stops);
                 }
             }
-            player.instead(right);
+            player.replace_answer(right);
             trace(player);
             check_text(player, problems);
         }
-        if player.last().screen + 1 == lesson.screens.len() {
+        if player.current_stop().screen + 1 == lesson.screens.len() {
             return stops;
         }
         stops += tasks(player, problems, every_answer);
@@ -217,9 +220,9 @@ fn play_to_end(player: &mut Player, problems: &mut Problems, every_answer: bool)
 /// A fact goes into the wrong column first, then into the right one.
 fn sort_fact(player: &mut Player, quiz: &Quiz, problems: &mut Problems) -> usize {
     for wrong in [true, false] {
-        let column = quiz.choices.iter().position(|choice| choice.right != wrong);
+        let column = quiz.choices.iter().position(|choice| choice.is_right != wrong);
         press(player, &Press::Answer(column.unwrap()), problems);
-        assert_eq!(player.last().missed, wrong, "{}", plain(&quiz.question));
+        assert_eq!(player.current_stop().is_missorted, wrong, "{}", plain_text(&quiz.question));
         check_text(player, problems);
     }
     1
@@ -233,8 +236,8 @@ fn check_right_choice(
     screen: &Screen,
     problems: &mut Problems,
 ) {
-    if !quiz.choices[right].right {
-        let answer = plain(&quiz.choices[right].text);
+    if !quiz.choices[right].is_right {
+        let answer = plain_text(&quiz.choices[right].text);
         problems.add(
             lesson,
             screen,
@@ -246,18 +249,24 @@ fn check_right_choice(
 /// Tries all answers of a second quiz, then goes to the next screen.
 fn play_second_quiz(player: &mut Player, problems: &mut Problems, stops: &mut usize) {
     check_text(player, problems);
-    let quiz = player.screen(player.last()).quizzes[1].clone();
+    let quiz = player.screen(player.current_stop()).quizzes[1].clone();
     press(player, &Press::Answer(0), problems);
-    if matches!(player.last().face, StopContent::Answered { right: None, .. }) {
-        let (lesson, screen) = (player.lesson(), player.screen(player.last()));
+    if matches!(player.current_stop().content, StopContent::Answered { right: None, .. }) {
+        let (lesson, screen) = (player.lesson(), player.screen(player.current_stop()));
         problems.add(lesson, screen, "not exactly one answer of the second question is right");
     }
-    if let StopContent::Answered { right: Some(right), .. } = player.last().face {
-        check_right_choice(&quiz, right, player.lesson(), player.screen(player.last()), problems);
+    if let StopContent::Answered { right: Some(right), .. } = player.current_stop().content {
+        check_right_choice(
+            &quiz,
+            right,
+            player.lesson(),
+            player.screen(player.current_stop()),
+            problems,
+        );
     }
     trace(player);
     for choice in 0..quiz.choices.len() {
-        player.instead(choice);
+        player.replace_answer(choice);
         check_text(player, problems);
         *stops += 1;
     }
@@ -266,34 +275,35 @@ fn play_second_quiz(player: &mut Player, problems: &mut Problems, stops: &mut us
 
 /// Presses each button that stays on its screen, with all its inputs.
 fn tasks(player: &mut Player, problems: &mut Problems, every_answer: bool) -> usize {
-    let screen = player.screen(player.last()).clone();
+    let screen = player.screen(player.current_stop()).clone();
     let is_task =
         |check: &&Check| !check.clauses.is_empty() && !check.hints.is_empty() && !check.album;
     for check in screen.checks.iter().filter(is_task) {
         if player.ticks().contains(&check.id) {
-            let problem = format!("met before it is tried: {}", plain(&check.words));
+            let problem = format!("met before it is tried: {}", plain_text(&check.text));
             problems.add(player.lesson(), &screen, problem);
         }
     }
     let mut stops = 0;
-    for (at, button) in screen.deeds.iter().enumerate().filter(|(_, button)| button.task.is_some())
+    for (at, button) in
+        screen.buttons.iter().enumerate().filter(|(_, button)| button.task.is_some())
     {
         let picks = input_combinations(button);
         for inputs in picks.iter().skip(1).filter(|_| every_answer) {
             let mut other = player.clone();
-            press(&mut other, &Press::Deed(at, inputs.clone()), problems);
+            press(&mut other, &Press::Button(at, inputs.clone()), problems);
             check_text(&other, problems);
             stops += 1;
         }
         // The nth task takes the nth pick, so that two of them do not do the same.
         let inputs = picks.get(at).or(picks.first()).cloned().unwrap_or_default();
-        press(player, &Press::Deed(at, inputs), problems);
+        press(player, &Press::Button(at, inputs), problems);
         check_text(player, problems);
         stops += 1;
     }
     for check in screen.checks.iter().filter(|check| !check.optional) {
         if !player.ticks().contains(&check.id) {
-            let problem = format!("not met on the main way: {}", plain(&check.words));
+            let problem = format!("not met on the main way: {}", plain_text(&check.text));
             problems.add(player.lesson(), &screen, problem);
         }
     }
@@ -302,24 +312,27 @@ fn tasks(player: &mut Player, problems: &mut Problems, every_answer: bool) -> us
 
 /// Goes to the next screen, trying each input of the button.
 fn advance(player: &mut Player, problems: &mut Problems, every_answer: bool) {
-    let screen = player.screen(player.last()).clone();
-    let leading = screen.deeds.iter().enumerate().find(|(_, button)| button.task.is_none());
-    let Some((at, button)) = leading else { return press(player, &Press::On, problems) };
+    let screen = player.screen(player.current_stop()).clone();
+    let leading = screen.buttons.iter().enumerate().find(|(_, button)| button.task.is_none());
+    let Some((at, button)) = leading else { return press(player, &Press::Next, problems) };
     let combinations = input_combinations(button);
     for inputs in combinations.iter().skip(1).filter(|_| every_answer) {
         let mut other = player.clone();
-        press(&mut other, &Press::Deed(at, inputs.clone()), problems);
+        press(&mut other, &Press::Button(at, inputs.clone()), problems);
         check_text(&other, problems);
     }
-    press(player, &Press::Deed(at, combinations[0].clone()), problems);
+    press(player, &Press::Button(at, combinations[0].clone()), problems);
 }
 
 /// All combinations of a button's inputs.
 fn input_combinations(button: &ActionButton) -> Vec<Vec<(String, String)>> {
     let mut combinations = vec![Vec::new()];
-    for input in &button.blanks {
-        let values =
-            if input.picks { &input.values[..] } else { &input.values[input.values.len() - 1..] };
+    for input in &button.inputs {
+        let values = if input.is_picker {
+            &input.values[..]
+        } else {
+            &input.values[input.values.len() - 1..]
+        };
         combinations = combinations
             .iter()
             .flat_map(|combination: &Vec<(String, String)>| {
@@ -336,19 +349,20 @@ fn input_combinations(button: &ActionButton) -> Vec<Vec<(String, String)>> {
 
 fn press(player: &mut Player, press: &Press, problems: &mut Problems) {
     let ticks = player.ticks().clone();
-    let (lesson, screen) = (player.lesson().clone(), player.screen(player.last()).clone());
+    let (lesson, screen) = (player.lesson().clone(), player.screen(player.current_stop()).clone());
     if let Err(problem) = player.press(press) {
         panic!("{} #{}: {press:?}: {problem}", lesson.id, screen.id);
     }
-    if !player.last().found {
-        let at = player.last().at;
+    if !player.current_stop().is_reached {
+        let at = player.current_stop().at;
         let problem = format!("no stop within a minute after {press:?} (the world is at {at})");
-        problems.add(&lesson, player.screen(player.last()), problem);
+        problems.add(&lesson, player.screen(player.current_stop()), problem);
     }
     if !player.ticks().is_superset(&ticks) {
         problems.add(&lesson, &screen, "something that was achieved is taken back");
     }
-    let upcoming = lesson.screens.iter().skip(player.last().screen + 1).flat_map(|one| &one.checks);
+    let upcoming =
+        lesson.screens.iter().skip(player.current_stop().screen + 1).flat_map(|one| &one.checks);
     for check in upcoming.filter(|check| !check.album && player.ticks().contains(&check.id)) {
         problems.add(&lesson, &screen, format!("`{}` is ticked before it is asked", check.id));
     }
@@ -356,20 +370,21 @@ fn press(player: &mut Player, press: &Press, problems: &mut Problems) {
 
 /// Checks the visible text: its length, its new terms and its ports.
 fn check_text(player: &Player, problems: &mut Problems) {
-    let stop = player.last();
+    let stop = player.current_stop();
     let (lesson, screen) = (player.lesson(), player.screen(stop));
-    let visible = texts(screen, stop.face);
+    let visible = texts(screen, stop.content);
     // Only one `if:` sentence is visible at a time, so each has its own limit.
     let outcomes = || visible.iter().copied().flatten().filter(|span| tasks::is_outcome(span));
     let without_outcomes = |text: &Text| -> Text {
         text.iter().filter(|span| !tasks::is_outcome(span)).cloned().collect()
     };
-    let length: usize = visible.iter().map(|text| count(&plain(&without_outcomes(text)))).sum();
+    let length: usize =
+        visible.iter().map(|text| count(&plain_text(&without_outcomes(text)))).sum();
     let limit = WORDS_MAX.iter().find(|(lang, _)| *lang == lesson.lang).map_or(60, |(_, max)| *max);
-    if length > limit && screen.doors.is_empty() {
+    if length > limit && screen.next_links.is_empty() {
         problems.add(lesson, screen, format!("{length} words at once, {limit} are enough"));
     }
-    for words in outcomes().map(Span::words).filter(|words| count(words) > limit / 2) {
+    for words in outcomes().map(Span::text).filter(|words| count(words) > limit / 2) {
         problems.add(lesson, screen, format!("more than half a screen of words: {words}"));
     }
     let terms = visible.iter().flat_map(|text| text.iter());
@@ -382,24 +397,24 @@ fn check_text(player: &Player, problems: &mut Problems) {
 /// Compares the numbers in the text with the run. They are written for the main path, before any
 /// task.
 fn check_numbers(player: &Player, stop: &Stop, problems: &mut Problems) {
-    if !stop.done.is_empty() {
+    if !stop.ticked_buttons.is_empty() {
         return;
     }
     let screen = player.screen(stop);
-    let spans = texts(screen, stop.face).into_iter().flatten();
+    let spans = texts(screen, stop.content).into_iter().flatten();
     for span in spans.filter(|span| !tasks::is_outcome(span)) {
         let Span::Run { text, ask } = span else { continue };
-        let actual = stop.number(ask).unwrap_or("nothing");
+        let actual = stop.value(ask).unwrap_or("nothing");
         if actual != text {
             let problem = format!("the text says {text}, the run says {actual}: {ask}");
             problems.add(player.lesson(), screen, problem);
         }
     }
     let when = |moment: &TimelineMoment| {
-        stop.number(&moment.ask).and_then(|actual| actual.parse::<u64>().ok())
+        stop.value(&moment.query).and_then(|actual| actual.parse::<u64>().ok())
     };
-    let times: Vec<Option<u64>> = screen.beats.iter().map(when).collect();
-    let is_visible = !matches!(stop.face, StopContent::Asked(_));
+    let times: Vec<Option<u64>> = screen.timeline.iter().map(when).collect();
+    let is_visible = !matches!(stop.content, StopContent::Asked(_));
     if is_visible && !(times.iter().all(Option::is_some) && times.is_sorted()) {
         problems.add(player.lesson(), screen, format!("the line of time is none: {times:?}"));
     }
@@ -407,7 +422,7 @@ fn check_numbers(player: &Player, stop: &Stop, problems: &mut Problems) {
 
 /// Checks that every server in the text is on the stage.
 fn check_ports(player: &Player, stop: &Stop, visible: &[&Text], problems: &mut Problems) {
-    let words: String = visible.iter().map(|text| plain(text) + " ").collect();
+    let words: String = visible.iter().map(|text| plain_text(text) + " ").collect();
     let scene = &player.scene_of(stop).plan;
     let layers = player.layers(stop);
     for number in words.split(|c: char| !c.is_ascii_digit()).filter_map(|n| n.parse::<u16>().ok()) {
@@ -438,7 +453,7 @@ fn check_replay(player: &Player, problems: &mut Problems) {
         check_numbers(player, stop, problems);
     }
     let lesson = Rc::new(player.lesson().clone());
-    if lesson.screens[0].clock.runs {
+    if lesson.screens[0].plan.keeps_running {
         return;
     }
     let json = serde_json::to_string(player.presses()).unwrap();
@@ -458,5 +473,5 @@ fn check_replay(player: &Player, problems: &mut Problems) {
     if !same || digests(&replayed) != digests(player) {
         problems.add(&lesson, &lesson.screens[0], "coming back leads to another run");
     }
-    assert!(player.last().at > WorldTime::ZERO);
+    assert!(player.current_stop().at > WorldTime::ZERO);
 }

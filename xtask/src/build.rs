@@ -27,30 +27,30 @@ pub fn build(flavour: Flavour) -> Result<PathBuf> {
     let (fresh, dist) = (run::root().join("web/dist.new"), run::root().join("web/dist"));
     let made_from = format!("{flavour:?} {}", source::digest(&run::root())?);
     if fs::read_to_string(dist.join(FINGERPRINT_FILE)).is_ok_and(|note| note == made_from) {
-        run::say(&format!("web/dist is up to date ({:.1} s)", started.elapsed().as_secs_f32()));
+        run::status(&format!("web/dist is up to date ({:.1} s)", started.elapsed().as_secs_f32()));
         return Ok(dist);
     }
     let toolchain = wasm_std::ensure()?;
-    run::say("compiling the page to wasm");
+    run::status("compiling the page to wasm");
     let module = compile(toolchain, "slotscope-web", flavour)?;
-    embed::remove(&fresh)?;
-    run::say("binding and packing");
-    let mut bundler = run::built("slotscope-bundler")?;
+    embed::remove_dir(&fresh)?;
+    run::status("binding and packing");
+    let mut bundler = run::workspace_program("slotscope-bundler")?;
     if flavour == Flavour::Dev {
         bundler.arg("--dev");
     }
     run::run(bundler.arg(module).arg(&fresh))?;
     fs::write(fresh.join(FINGERPRINT_FILE), &made_from)?;
-    embed::remove(&dist)?;
+    embed::remove_dir(&dist)?;
     fs::rename(&fresh, &dist).context("cannot put the new bundle into its place")?;
-    run::say(&format!("web/dist is ready ({:.1} s)", started.elapsed().as_secs_f32()));
+    run::status(&format!("web/dist is ready ({:.1} s)", started.elapsed().as_secs_f32()));
     Ok(dist)
 }
 
 /// `cargo lab-build`: builds the bundle. A release build also updates `native/page`.
-pub fn offer(flavour: Flavour) -> Result<()> {
+pub fn build_and_embed(flavour: Flavour) -> Result<()> {
     let dist = build(flavour)?;
-    if flavour == Flavour::Release { embed::renew(&dist) } else { Ok(()) }
+    if flavour == Flavour::Release { embed::update(&dist) } else { Ok(()) }
 }
 
 /// Builds the core as wasm without any page, for the tests, and prints where it is.
@@ -70,7 +70,7 @@ fn compile(toolchain: wasm_std::WasmToolchain, package: &str, flavour: Flavour) 
     cargo.args(["build", "--quiet", "--package", package]);
     cargo.args(["--target", wasm_std::TARGET, "--profile", profile]);
     if flavour == Flavour::Release {
-        cargo.env("RUSTFLAGS", wasm_std::nameless());
+        cargo.env("RUSTFLAGS", wasm_std::remap_path_flags());
     }
     run::run(&mut cargo).with_context(|| format!("{package} does not compile"))?;
     let folder = wasm_std::folder().join(wasm_std::TARGET).join(profile);

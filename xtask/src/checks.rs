@@ -153,7 +153,7 @@ pub fn run(selection: &Selection) -> Result<()> {
     let is_tests = |stage: &Stage| matches!(stage.run, Run::Tests(_));
     for group in stages.chunk_by(|a, b| is_tests(a) && is_tests(b)) {
         let names = group.iter().map(|stage| stage.name).collect::<Vec<_>>().join(" ");
-        run::say(&names);
+        run::status(&names);
         let start = Instant::now();
         match group[0].run {
             Run::Step(step) | Run::OnRequest(step) => step(),

@@ -19,8 +19,8 @@ pub fn install(name: &str, arguments: &[&str], fallback: &str) -> Result<PathBuf
         let installer = INSTALLERS.into_iter().find(|name| run::is_on_path(name));
         let installer = installer
             .with_context(|| format!("please run this once, then try again: {fallback}"))?;
-        run::say(&format!("installing {name} from conda-forge"));
-        embed::remove(&folder)?;
+        run::status(&format!("installing {name} from conda-forge"));
+        embed::remove_dir(&folder)?;
         run::run(
             run::command(installer)
                 .args(["create", "--yes", "--quiet", "--override-channels", "-c", "conda-forge"])

@@ -61,7 +61,7 @@ pub fn install(rustflags: &str, stale: &Path) -> Result<()> {
     if !is_current() {
         build(rustflags)?;
         // Cargo does not notice that the standard library has changed.
-        embed::remove(stale)?;
+        embed::remove_dir(stale)?;
     }
     let bin = "/usr/lib/rustlib/x86_64-unknown-linux-gnu/bin";
     run::run(packages::as_root("mkdir").args(["-p", bin]))?;
@@ -104,7 +104,7 @@ fn linker() -> Result<PathBuf> {
 }
 
 fn build(rustflags: &str) -> Result<()> {
-    run::say("building the wasm standard library from Debian's sources (half a minute, once)");
+    run::status("building the wasm standard library from Debian's sources (half a minute, once)");
     let scratch = run::target().join("wasm-std");
     // `dist` embeds bitcode, so link-time optimisation can reach into the library.
     run::run(

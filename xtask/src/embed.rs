@@ -28,20 +28,20 @@ pub fn is_current() -> Result<bool> {
 
 /// Replaces the embedded page with `dist`, unless it is current. A different compiler alone is no
 /// reason to commit a new page.
-pub fn renew(dist: &Path) -> Result<()> {
+pub fn update(dist: &Path) -> Result<()> {
     if is_current()? {
         return Ok(());
     }
     let (page, fresh) = (folder(), folder().with_extension("new"));
-    remove(&fresh)?;
+    remove_dir(&fresh)?;
     copy_gzipped(dist, &fresh)?;
     fs::write(fresh.join(DIGEST_FILE), source::digest(&run::root())? + "\n")?;
     for name in [".gitattributes", "README.md"] {
         fs::copy(page.join(name), fresh.join(name)).with_context(|| format!("no {name}"))?;
     }
-    remove(&page)?;
+    remove_dir(&page)?;
     fs::rename(&fresh, &page).context("cannot put the new page into the program's folder")?;
-    run::say("native/page is renewed: the next build of the program has this page; commit it");
+    run::status("native/page is renewed: the next build of the program has this page; commit it");
     Ok(())
 }
 
@@ -50,7 +50,7 @@ pub fn renew(dist: &Path) -> Result<()> {
 /// The module and its bindings depend on the compiler, so only their presence is checked.
 pub fn compare(dist: &Path) -> Result<()> {
     let rebuilt = run::target().join("rebuilt-page");
-    remove(&rebuilt)?;
+    remove_dir(&rebuilt)?;
     copy_gzipped(dist, &rebuilt)?;
     let (old, new) = (assets(&folder())?, assets(&rebuilt)?);
     let different: BTreeSet<_> =
@@ -97,7 +97,7 @@ fn copy_gzipped(from: &Path, to: &Path) -> Result<()> {
 }
 
 /// Removes a folder that may not be there.
-pub fn remove(folder: &Path) -> Result<()> {
+pub fn remove_dir(folder: &Path) -> Result<()> {
     match fs::remove_dir_all(folder) {
         Err(error) if error.kind() != std::io::ErrorKind::NotFound => {
             Err(error).with_context(|| format!("cannot remove {}", folder.display()))

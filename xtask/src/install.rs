@@ -17,7 +17,7 @@ pub fn check() -> Result<()> {
         let url = format!("file://{}", run::root().display());
         install(run::cargo().args(["install", "--locked", "--git", &url, "slotscope"]), &folder)
     });
-    checked.and(embed::remove(&folder))
+    checked.and(embed::remove_dir(&folder))
 }
 
 fn from_packages(folder: &Path) -> Result<()> {

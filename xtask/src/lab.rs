@@ -12,10 +12,10 @@ pub fn lab(options: &[OsString]) -> Result<()> {
     let mut lab = run::command(run::target().join("release/slotscope"));
     lab.arg("lab");
     if !embed::is_current()? {
-        run::say("the page has changed since native/page was made: building it");
+        run::status("the page has changed since native/page was made: building it");
         lab.arg("--dist").arg(build::build(build::Flavour::Release)?);
     }
-    run::say("building the program (slow only the first time)");
+    run::status("building the program (slow only the first time)");
     run::run(run::cargo().args(["build", "--release", "--package", "slotscope"]))?;
     run::run(lab.args(options))
 }

@@ -73,7 +73,7 @@ fn dispatch() -> Result<()> {
     match parser.next()? {
         Some(Arg::Value(word)) => match word.string()?.as_str() {
             "build" => match build_options(parser)? {
-                Some(flavour) => build::offer(flavour),
+                Some(flavour) => build::build_and_embed(flavour),
                 None => build::probe(),
             },
             // These commands parse their own options.

@@ -93,11 +93,11 @@ pub fn install(packages: &[&str]) -> Result<()> {
         bail!("please run this once, then try again: sudo apt-get install {list}");
     }
     confirm_root(&format!("apt-get install {list}"))?;
-    run::say(&format!("installing by apt-get: {list}"));
+    run::status(&format!("installing by apt-get: {list}"));
     // The package index of a fresh image can be years old. If it cannot be updated, try with the
     // old one.
     if run::run(as_root("apt-get").args(["update", "-qq"])).is_err() {
-        run::say("apt-get cannot update its list of packages; going on with the one it has");
+        run::status("apt-get cannot update its list of packages; going on with the one it has");
     }
     apt_install(packages)
 }

@@ -26,9 +26,9 @@ const COMPLETIONS: [(&str, &str); 4] = [
 /// Builds `target/slotscope-<machine>`, and its archive and checksum in `target/archives`.
 pub fn release() -> Result<()> {
     if !embed::is_current()? {
-        build::offer(build::Flavour::Release)?;
+        build::build_and_embed(build::Flavour::Release)?;
     }
-    run::say("building the program as one file (slow only the first time)");
+    run::status("building the program as one file (slow only the first time)");
     let host = run::host()?;
     run::run(
         run::cargo()
@@ -51,7 +51,7 @@ pub fn release() -> Result<()> {
 fn archive(program: &Path, name: &str) -> Result<PathBuf> {
     let archives = run::target().join("archives");
     let folder = archives.join(name);
-    embed::remove(&archives)?;
+    embed::remove_dir(&archives)?;
     fs::create_dir_all(folder.join("completions"))?;
     fs::copy(program, folder.join(format!("slotscope{EXE_SUFFIX}")))?;
     for document in DOCUMENTS {
@@ -65,7 +65,7 @@ fn archive(program: &Path, name: &str) -> Result<PathBuf> {
     // Explorer opens a zip file, and the tar of Windows writes one.
     let file = format!("{name}.{}", if cfg!(windows) { "zip" } else { "tar.gz" });
     run::run(run::command("tar").args(["-caf", &file, name]).current_dir(&archives))?;
-    embed::remove(&folder)?;
+    embed::remove_dir(&folder)?;
     let sum = Sha256::digest(fs::read(archives.join(&file))?);
     fs::write(archives.join(format!("{file}.sha256")), format!("{sum:x}  {file}\n"))?;
     Ok(archives.join(file))

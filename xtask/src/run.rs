@@ -35,7 +35,7 @@ pub fn cargo_home() -> PathBuf {
 }
 
 /// Prints a progress message.
-pub fn say(line: &str) {
+pub fn status(line: &str) {
     eprintln!("\x1b[1mslotscope\x1b[0m {line}");
 }
 
@@ -73,7 +73,7 @@ pub fn cargo() -> Command {
 
 /// Builds a program of the workspace and returns the command that runs it. `--workspace` selects
 /// the same features as the tests, so that libraries are compiled once.
-pub fn built(program: &str) -> Result<Command> {
+pub fn workspace_program(program: &str) -> Result<Command> {
     let features = ["--features", FEATURE];
     run(cargo().args(["build", "--quiet", "--workspace", "--bin", program]).args(features))?;
     Ok(command(target().join("debug").join(program)))

@@ -45,7 +45,7 @@ pub fn folder() -> PathBuf {
 
 /// Flags that remove the builder's home folder from panic locations, because the module is
 /// committed.
-pub fn nameless() -> String {
+pub fn remap_path_flags() -> String {
     let libraries = run::cargo_home().join("registry/src");
     if !libraries.exists() {
         // The first download creates the folder. Without a network, the build reports the error.
@@ -69,7 +69,7 @@ pub fn ensure() -> Result<WasmToolchain> {
     }
     let may_download = env::var_os("RUSTUP_AUTO_INSTALL").is_none_or(|value| value != "0");
     if may_download && run::is_on_path("rustup") {
-        run::say("adding the wasm standard library: rustup target add wasm32-unknown-unknown");
+        run::status("adding the wasm standard library: rustup target add wasm32-unknown-unknown");
         if run::run(run::command("rustup").args(["target", "add", TARGET])).is_ok()
             && has_target(None)
         {
@@ -79,7 +79,7 @@ pub fn ensure() -> Result<WasmToolchain> {
     if !packages::is_debian() {
         bail!("please run this once, then try again: rustup target add {TARGET}");
     }
-    debian::install(&nameless(), &folder())?;
+    debian::install(&remap_path_flags(), &folder())?;
     if !has_target(Some(debian::TOOLCHAIN)) {
         bail!("the wasm standard library is still not where rustc looks for it");
     }

@@ -123,7 +123,7 @@ fn perform_effects(
             Leaving::Effect(Effect::Dial { link, to, .. }) => {
                 let events = events.clone();
                 thread::spawn(move || {
-                    read_frames(link, TcpStream::connect((to.ip, to.port)), &events)
+                    read_frames(link, TcpStream::connect((to.ip, to.port)), &events);
                 });
             }
             Leaving::Effect(Effect::Send { link, frame }) => {

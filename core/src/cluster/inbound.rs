@@ -55,9 +55,9 @@ pub(crate) fn on_link_down(ctx: &mut Ctx<'_>, link: LinkId, reason: DownReason) 
     let inbound = ctx.cluster.links.inbound(link);
     let was_inbound = inbound.is_some();
     log_down(ctx, link, inbound.and_then(|inbound| inbound.peer), reason);
-    let peer = ctx.cluster.links.gone(link);
+    let peer = ctx.cluster.links.remove(link);
     if let Some(idx) = peer {
-        ping::unlinked(ctx, idx, reason == DownReason::Refused);
+        ping::on_link_down(ctx, idx, reason == DownReason::Refused);
     }
     if reason == DownReason::Garbage && (was_inbound || peer.is_some()) {
         ctx.out.log(Level::Warning, || {
@@ -117,7 +117,7 @@ pub(crate) fn on_frame(ctx: &mut Ctx<'_>, link: LinkId, bytes: &[u8]) {
         ctx.out.log(Level::Debug, || {
             format!("--- Processing packet of type {}, {} bytes", kind.name(), bytes.len())
         });
-        if ctx.cluster.deaf_to == Some(kind) {
+        if ctx.cluster.drop_filter == Some(kind) {
             ctx.out.log(Level::Warning, || "Dropping packet that matches debug drop filter".into());
             return;
         }
@@ -135,9 +135,9 @@ pub(crate) fn on_frame(ctx: &mut Ctx<'_>, link: LinkId, bytes: &[u8]) {
                 ctx.out.log(Level::Warning, || line);
             }
             if error.closes_link() {
-                let peer = ctx.cluster.links.gone(link);
+                let peer = ctx.cluster.links.remove(link);
                 if let Some(idx) = peer {
-                    ping::unlinked(ctx, idx, false);
+                    ping::on_link_down(ctx, idx, false);
                 }
                 ctx.out.push(Effect::Hangup { link, why: HangupReason::Protocol });
             }
@@ -150,7 +150,8 @@ fn identify_sender(ctx: &mut Ctx<'_>, link: LinkId, header: &Header<'_>) -> Opti
     let cluster = &mut *ctx.cluster;
     let link_peer =
         cluster.links.outbound(link).or_else(|| cluster.links.inbound(link).and_then(|i| i.peer));
-    let known = link_peer.filter(|idx| cluster.peers.get(*idx).is_some_and(Peer::is_introduced));
+    let known =
+        link_peer.filter(|idx| cluster.peers.get(*idx).is_some_and(Peer::is_handshake_done));
     if known.is_some() {
         return known;
     }
@@ -172,7 +173,7 @@ fn update_sender(ctx: &mut Ctx<'_>, idx: PeerIdx, header: &Header<'_>) {
     let now = ctx.now.mono;
     let Some(peer) = ctx.cluster.peers.get_mut(idx) else { return };
     peer.data_received = Some(now);
-    if peer.is_introduced() {
+    if peer.is_handshake_done() {
         peer.offset = header.offset;
         epoch::adopt(ctx, idx, header.current_epoch, header.config_epoch);
         if header.mflags.contains(MsgFlags::PAUSED) && ctx.cluster.my_master() == Some(idx) {

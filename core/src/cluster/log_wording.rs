@@ -107,12 +107,12 @@ fn apply_valkey_wording(ctx: &Ctx<'_>, reason: &Reason, level: &mut Level, line:
             replace_last(
                 line,
                 ".",
-                &format!(", node config epoch is {}", cluster.shown_epoch(cluster.me())),
+                &format!(", node config epoch is {}", cluster.advertised_epoch(cluster.me())),
             );
         }
         Reason::Vote(verdict) => match verdict.refused {
             Some(VoteRefusal::StaleClaim { .. }) => {
-                replace_last(line, "reqEpoch", "reqConfigEpoch")
+                replace_last(line, "reqEpoch", "reqConfigEpoch");
             }
             Some(VoteRefusal::NotReplica | VoteRefusal::MasterUnknown | VoteRefusal::MasterUp) => {
                 replace_last(line, ": ", &format!(" for epoch {}: ", verdict.request_epoch));
@@ -167,7 +167,7 @@ fn add_brackets(ctx: &Ctx<'_>, line: &str, with_address: bool) -> String {
 
 /// Adds the requester (a client, or else the master) to the manual failover line just logged, as
 /// Valkey does.
-pub(crate) fn name_asker(ctx: &mut Ctx<'_>, client: Option<ClientId>) {
+pub(crate) fn add_requester(ctx: &mut Ctx<'_>, client: Option<ClientId>) {
     if ctx.behavior().wording != Wording::Valkey {
         return;
     }

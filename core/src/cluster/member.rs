@@ -53,7 +53,7 @@ impl Member {
     /// yes`.
     #[must_use]
     pub fn new(host: &mut dyn Host, now: Now, out: &mut Outbox) -> Self {
-        let mut cluster = ClusterState::alone(NodeId::random(host.rng()), now.mono);
+        let mut cluster = ClusterState::new(NodeId::random(host.rng()), now.mono);
         cluster.pending.sync();
         Self::from_state(cluster, host, now, out)
     }
@@ -144,7 +144,7 @@ impl Member {
         has_keys: bool,
         out: &mut Outbox,
     ) -> Result<(), Refused> {
-        self.turn(host, now, out, |ctx| slot_orders::obey(ctx, slot, order, has_keys))
+        self.turn(host, now, out, |ctx| slot_orders::apply(ctx, slot, order, has_keys))
     }
 
     /// This node's ID.
@@ -189,7 +189,7 @@ impl Member {
         let result = step(ctx);
         turn::run_pending(ctx);
         // Only this crate's server uses the list, to notify its subscribers.
-        ctx.cluster.lost = Vec::new();
+        ctx.cluster.lost_slots = Vec::new();
         turn::save(ctx);
         log_wording::apply_valkey_terms(ctx);
         result

@@ -136,7 +136,7 @@ impl<R> Queue<R> {
         match wait {
             Wait::File => self.awaiting_config.push_back(Leaving::Replies(replies)),
             Wait::Log => {
-                self.awaiting_aof.push_back((self.last_append(), Leaving::Replies(replies)))
+                self.awaiting_aof.push_back((self.last_append(), Leaving::Replies(replies)));
             }
         }
     }

@@ -29,7 +29,7 @@ pub(super) fn hash_state(cluster: &ClusterState, state: &ServerState) -> u64 {
     hash.bytes(node_lines::nodes_text(cluster, Now::default()).as_bytes());
     hash.u64(cluster.current_epoch.0);
     hash.u64(cluster.last_vote_epoch.0);
-    if let Some(kind) = cluster.deaf_to {
+    if let Some(kind) = cluster.drop_filter {
         hash.u64(u64::from(kind.number()));
     }
     hash.u64(cluster.ticks);
@@ -78,12 +78,12 @@ pub(super) fn hash_state(cluster: &ClusterState, state: &ServerState) -> u64 {
             hash.bytes(voter.as_bytes());
         }
     }
-    state.repl.feed(&mut hash);
-    state.pauses.feed(&mut hash);
-    state.migrations.feed(&mut hash);
-    state.jobs.feed(&mut hash);
-    state.persist.feed(&mut hash);
-    state.blocked.feed(&mut hash);
+    state.repl.hash_into(&mut hash);
+    state.pauses.hash_into(&mut hash);
+    state.migrations.hash_into(&mut hash);
+    state.jobs.hash_into(&mut hash);
+    state.persist.hash_into(&mut hash);
+    state.blocked.hash_into(&mut hash);
     hash.u64(state.store.digest_of_all());
     hash.u64(state.rng.clone().u64());
     hash.finish()

@@ -29,7 +29,7 @@ use crate::{
         persist::{AofState, Loading},
         repl::ReplId,
         rules::{persistence, replication},
-        store::{Value, database},
+        store::{Value, parse_db_index},
     },
     slot::{Slot, key_slot},
     time::{Now, UnixMillis},
@@ -109,7 +109,7 @@ pub enum Loaded {
 pub struct RdbLoad {
     loader: Loader,
     part: RdbPart,
-    head: master_link::Head,
+    head: master_link::RdbMetadata,
     id: Option<ReplId>,
     offset: Option<u64>,
     /// The database of the next keys.
@@ -128,7 +128,7 @@ impl RdbLoad {
         Self {
             loader: Loader::new(),
             part,
-            head: master_link::Head::default(),
+            head: master_link::RdbMetadata::default(),
             id: None,
             offset: None,
             database: 0,
@@ -156,7 +156,7 @@ impl RdbLoad {
             b"repl-offset" => {
                 self.offset = core::str::from_utf8(value).ok().and_then(|text| text.parse().ok());
             }
-            _ => self.head.take(key, value),
+            _ => self.head.set_aux(key, value),
         }
     }
 }
@@ -215,7 +215,8 @@ impl Node {
                 Item::Aux(key, value) => load.aux(&key, &value),
                 Item::Sizes { .. } => {}
                 Item::Database(n) => {
-                    load.database = RdbError::database(n, ctx.state.config.databases_in_use())?;
+                    load.database =
+                        RdbError::check_database(n, ctx.state.config.databases_in_use())?;
                 }
                 Item::Function(_) => load.head.libraries += 1,
                 // Redis skips collections without elements too.
@@ -242,7 +243,7 @@ impl Node {
         ctx.out.log(Level::Notice, || {
             alloc::format!("Done loading RDB, keys loaded: {keys}, keys expired: {expired}.")
         });
-        atomic::import::told_by_snapshot(ctx, &load.head.imports);
+        atomic::import::restore_from_snapshot(ctx, &load.head.imports);
         ctx.state.persist.rdb.loaded = keys;
         ctx.state.persist.rdb.expired = expired as u64;
         if load.part == RdbPart::File {
@@ -299,10 +300,10 @@ impl Node {
             (aof.size, aof.base_size) = (bytes, bytes);
         }
         // No events are published for these new keys.
-        ctx.state.store.take_fresh();
-        atomic::import::loaded(ctx, cluster);
+        ctx.state.store.take_new_keys();
+        atomic::import::on_loaded(ctx, cluster);
         let slots = ctx.state.store.slots_with_keys();
-        let slots: Vec<Slot> = slots.filter(|slot| !ctx.state.jobs.hides(*slot)).collect();
+        let slots: Vec<Slot> = slots.filter(|slot| !ctx.state.jobs.is_importing(*slot)).collect();
         unowned_keys::judge(&mut ctx.with(cluster), &slots);
         self.settle(now, out);
     }
@@ -323,7 +324,7 @@ impl Node {
 /// Logs what kind of snapshot this is, before its first key.
 fn log_header(ctx: &mut Ctx<'_>, load: &mut RdbLoad) {
     if !core::mem::replace(&mut load.is_header_logged, true) {
-        load.head.lines(ctx, load.part == RdbPart::AofBase);
+        load.head.log(ctx, load.part == RdbPart::AofBase);
         if let Some(loading) = &mut ctx.state.persist.loading {
             loading.memory = load.head.memory.unwrap_or(0);
         }
@@ -340,14 +341,14 @@ fn resume_history(ctx: &mut Ctx<'_>, load: &RdbLoad) {
     if is_replica {
         repl.database = load.head.database.unwrap_or(0);
         repl.id = id;
-        repl.before = None;
+        repl.secondary = None;
         repl.resumable = true;
         repl.restart_backlog(&ctx.state.config);
     } else {
-        repl.before = Some((id, offset + 1));
+        repl.secondary = Some((id, offset + 1));
         repl.restart_backlog(&ctx.state.config);
-        repl.alone_since = Some(ctx.now.mono);
-        repl.due = Some(ctx.now.mono.plus_ms(1000));
+        repl.no_replicas_since = Some(ctx.now.mono);
+        repl.cron_due = Some(ctx.now.mono.plus_ms(1000));
         // The replicas still have the keys that were skipped here.
         for (database, key) in &load.expired {
             ctx.state.store.select(*database);
@@ -394,7 +395,7 @@ fn apply(
         |name: &[u8]| ReplayError::Unknown { at, name: String::from_utf8_lossy(name).to_string() };
     if args[0].eq_ignore_ascii_case(b"SELECT") {
         // Keys of a database that does not exist here would be lost silently.
-        let number = args.get(1).and_then(|arg| database(&ctx.state.config, arg));
+        let number = args.get(1).and_then(|arg| parse_db_index(&ctx.state.config, arg));
         return match number {
             Some(number) => {
                 *selected = number;
@@ -404,7 +405,7 @@ fn apply(
         };
     }
     ctx.state.store.select(*selected);
-    let command = command::known(args).map_err(|_| unknown(args[0]))?;
+    let command = command::resolve(args).map_err(|_| unknown(args[0]))?;
     if command.is_script() {
         // Logs from before 7.0 may have scripts. Skipping one would lose its writes silently.
         return Err(unknown(args[0]));

@@ -36,7 +36,7 @@ use crate::{
     id::{ClientId, LinkId, NodeId},
     io::{Durability, Effect, Input, Level, Outbox},
     rng::{Rng, Seed},
-    sentinel::{self, SentinelView, watch::Watch},
+    sentinel::{self, SentinelView, watch::Sentinel},
     server::{
         Ctx,
         atomic::{self, export},
@@ -58,7 +58,7 @@ pub struct Node {
     /// Keys, clients, replicas, files.
     pub(crate) server: ServerState,
     /// The sentinel state, if this node is a sentinel. It then has no keys and no cluster.
-    pub(crate) sentinel: Option<Box<dyn Watch>>,
+    pub(crate) sentinel: Option<Box<dyn Sentinel>>,
 }
 
 /// The interval, in turns, at which a peer's slots are recounted. Counting takes as long as all
@@ -72,7 +72,7 @@ impl Node {
     pub fn new(config: Config, seed: Seed, now: Now, out: &mut Outbox) -> Self {
         let mut rng = Rng::new(seed);
         let id = NodeId::random(&mut rng);
-        let cluster = ClusterState::alone(id, now.mono);
+        let cluster = ClusterState::new(id, now.mono);
         let mut node = Self::from_state(cluster, config, rng, now);
         if node.server.config.cluster_enabled {
             out.log(Level::Notice, || alloc::format!("No cluster configuration found, I'm {id}"));
@@ -119,7 +119,7 @@ impl Node {
     ) -> Result<Self, sentinel::Refused> {
         let mut rng = Rng::new(seed);
         let state = start.state(&mut rng, now.mono)?;
-        let cluster = ClusterState::alone(state.id, now.mono);
+        let cluster = ClusterState::new(state.id, now.mono);
         let mut node = Self::from_state(cluster, config, rng, now);
         node.server.is_sentinel = true;
         node.sentinel = Some(Box::new(state));
@@ -128,7 +128,7 @@ impl Node {
 
     fn from_state(mut cluster: ClusterState, config: Config, rng: Rng, now: Now) -> Self {
         let mut server = ServerState::new(config, rng, now);
-        server.follow_config();
+        server.apply_config();
         server.repl.is_replica = !cluster.is_master();
         announce::apply_config(&mut cluster, &server.config);
         Self { cluster, server, sentinel: None }
@@ -139,7 +139,7 @@ impl Node {
     pub(crate) fn assume_synced(&mut self, now: Now, out: &mut Outbox) {
         let master = self.cluster.my_master().and_then(|at| self.cluster.peers.get(at));
         let Some(addr) = master.and_then(|master| master.endpoint.data()) else { return };
-        replication::follow(&mut Ctx { now, state: &mut self.server, out }, addr);
+        replication::set_master(&mut Ctx { now, state: &mut self.server, out }, addr);
         if let Some(up) = &mut self.server.repl.upstream {
             up.down_since = Some(now.mono);
         }
@@ -162,7 +162,7 @@ impl Node {
     /// caller: the node closes the link and logs it.
     pub fn handle(&mut self, now: Now, input: Input<'_>, out: &mut Outbox) {
         let handles =
-            |sentinel: &mut Box<dyn Watch>| sentinel.hear(now, &input, &mut self.server, out);
+            |sentinel: &mut Box<dyn Sentinel>| sentinel.handle(now, &input, &mut self.server, out);
         if self.sentinel.as_mut().is_some_and(handles) {
             return self.settle(now, out);
         }
@@ -172,10 +172,10 @@ impl Node {
             Input::Wake => tick::wake(ctx, cluster),
             Input::LinkUp { link, .. } => {
                 if !inbound::on_link_up(&mut ctx.with(cluster), link)
-                    && !migrate::up(ctx, link)
-                    && !export::up(ctx, cluster, link)
+                    && !migrate::on_link_up(ctx, link)
+                    && !export::on_link_up(ctx, cluster, link)
                 {
-                    master_link::up(ctx, link);
+                    master_link::on_link_up(ctx, link);
                 }
             }
             Input::LinkAccepted { link, remote, local } => {
@@ -183,27 +183,29 @@ impl Node {
             }
             Input::Frame { link, bytes } => inbound::on_frame(&mut ctx.with(cluster), link, bytes),
             Input::Stream { link, bytes } => {
-                if !migrate::bytes(ctx, link, bytes) && !export::bytes(ctx, cluster, link, bytes) {
-                    master_link::bytes(ctx, cluster, link, bytes);
+                if !migrate::on_data(ctx, link, bytes)
+                    && !export::on_data(ctx, cluster, link, bytes)
+                {
+                    master_link::on_data(ctx, cluster, link, bytes);
                 }
             }
             Input::LinkDown { link, why } => {
                 if !inbound::on_link_down(&mut ctx.with(cluster), link, why)
-                    && !migrate::down(ctx, link, why)
-                    && !export::down(ctx, cluster, link, why)
+                    && !migrate::on_link_down(ctx, link, why)
+                    && !export::on_link_down(ctx, cluster, link, why)
                 {
-                    master_link::down(ctx, link, why);
+                    master_link::on_link_down(ctx, link, why);
                 }
             }
             Input::ClientUp { client, remote, local } => {
-                clients::came(ctx, client, remote, local);
+                clients::on_connect(ctx, client, remote, local);
             }
-            Input::ClientGone { client } => clients::gone(ctx, client),
+            Input::ClientGone { client } => clients::on_disconnect(ctx, client),
             Input::SnapshotSent { client } => replication::snapshot_sent(ctx, client),
-            Input::Disk(report) => persistence::report(ctx, report),
+            Input::Disk(report) => persistence::on_disk_report(ctx, report),
             // Only sentinels run scripts and resolve names, and they are handled above.
             Input::Script { .. } | Input::Resolved { .. } => {}
-            Input::Terminate(signal) => persistence::signalled(ctx, signal),
+            Input::Terminate(signal) => persistence::on_signal(ctx, signal),
         }
         self.settle(now, out);
     }
@@ -219,9 +221,9 @@ impl Node {
         out: &mut Outbox,
     ) -> Outcome {
         let mut spare = Vec::new();
-        let Some(args) = self.server.config.renamed.usual(args, &mut spare) else {
+        let Some(args) = self.server.config.renamed.resolve_args(args, &mut spare) else {
             let ctx = &mut Ctx { now, state: &mut self.server, out };
-            return command::refuse_gone(ctx, &mut self.cluster, client, args, reply);
+            return command::reject_renamed(ctx, &mut self.cluster, client, args, reply);
         };
         if let Some(sentinel) = &mut self.sentinel {
             let node = (&mut self.cluster, &mut self.server, out);
@@ -234,8 +236,8 @@ impl Node {
     /// Notes how long the last [`Node::execute`] for that client took, for statistics and the slow
     /// log. A driver that does not measure need not call this.
     pub fn took(&mut self, now: Now, client: ClientId, args: Args<'_>, us: u64) {
-        if let Some(index) = self.server.record.last.take() {
-            command::took(&mut self.server, now, client, index, args, us);
+        if let Some(index) = self.server.command_stats.last.take() {
+            command::record_duration(&mut self.server, now, client, index, args, us);
         }
     }
 
@@ -252,16 +254,16 @@ impl Node {
         for client in ctx.state.pauses.take_ready() {
             ctx.out.push(Effect::Resume { client });
         }
-        if !cluster.lost.is_empty() {
-            let lost = core::mem::take(&mut cluster.lost);
-            publish::slots_lost(ctx, &lost);
-            command::send_away(ctx, cluster);
+        if !cluster.lost_slots.is_empty() {
+            let lost = core::mem::take(&mut cluster.lost_slots);
+            publish::unsubscribe_slots(ctx, &lost);
+            command::redirect_blocked_clients(ctx, cluster);
         }
         tracking::settle(ctx);
         // Before the replies that this turn sends as effects: they wait for these writes.
-        persistence::feed(ctx);
-        persistence::appoint(ctx, cluster);
-        replication::feed(ctx);
+        persistence::flush_aof(ctx);
+        persistence::send_shutdown_failover(ctx, cluster);
+        replication::feed_replicas(ctx);
         turn::save(&mut ctx.with(cluster));
         // A sentinel's events are read by programs, and say "master" in every version.
         if self.sentinel.is_none() {
@@ -331,7 +333,7 @@ impl Node {
     /// The config epoch that this node advertises.
     #[cfg(feature = "sim")]
     pub(crate) fn config_epoch(&self) -> crate::epoch::Epoch {
-        self.cluster.shown_epoch(self.cluster.me())
+        self.cluster.advertised_epoch(self.cluster.me())
     }
 
     /// Explains the current state, or why something has not happened yet. Returns `None` if the
@@ -362,20 +364,20 @@ impl Node {
     /// What a driver has to know about a client to manage its connection; `None` once it is gone.
     #[must_use]
     pub fn client(&self, now: Now, client: ClientId) -> Option<ClientView> {
-        clients::look(&self.server, now, client)
+        clients::view(&self.server, now, client)
     }
 
     /// Notes how many bytes wait to be sent to a client, for CLIENT LIST.
     pub fn note_waiting(&mut self, client: ClientId, bytes: u64) {
         if let Some(session) = self.server.sessions.get_mut(&client) {
-            session.waiting = bytes;
+            session.output_bytes = bytes;
         }
     }
 
     /// Reports the unsent bytes on a migration link. Returns true if the node needs an
     /// [`Input::Wake`] now. Without these reports, slots are copied at a fixed rate.
     pub fn note_unsent(&mut self, link: LinkId, bytes: u64) -> bool {
-        export::note_unsent(&mut self.server, link, bytes)
+        export::set_unsent(&mut self.server, link, bytes)
     }
 
     /// Takes migrated keys, so that the driver can free them without delaying clients. Otherwise
@@ -392,7 +394,7 @@ impl Node {
 
     /// Sets the process ID shown by INFO.
     pub const fn note_process(&mut self, id: u32) {
-        self.server.debug.process = id;
+        self.server.debug.pid = id;
     }
 
     /// Counts a rejected client, for INFO.
@@ -475,7 +477,7 @@ impl Node {
                 return Err("slot sets and counts agree");
             }
         }
-        if !me.is_fine() {
+        if !me.is_healthy() {
             return Err("no node suspects itself");
         }
         Ok(())

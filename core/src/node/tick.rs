@@ -14,11 +14,11 @@ use crate::{
 /// Runs the timers that are due.
 pub(super) fn wake(ctx: &mut Ctx<'_>, cluster: &mut ClusterState) {
     let now = ctx.now.mono;
-    ctx.state.pauses.end_due(now);
+    ctx.state.pauses.expire(now);
     if now >= ctx.state.migrations.next_deadline() {
         migrate::expire(ctx);
     }
-    command::end_waits(ctx);
+    command::expire_blocked_clients(ctx);
     if now >= ctx.state.repl.next_deadline() {
         replication::cron(ctx);
     }
@@ -31,7 +31,7 @@ pub(super) fn wake(ctx: &mut Ctx<'_>, cluster: &mut ClusterState) {
     } else {
         cluster.next_tick = now.plus_ms(CRON_PERIOD_MS);
     }
-    command::send_away(ctx, cluster);
-    expiry::expire(ctx);
+    command::redirect_blocked_clients(ctx, cluster);
+    expiry::active_expire_cycle(ctx);
     persistence::cron(ctx);
 }

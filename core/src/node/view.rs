@@ -28,7 +28,7 @@ pub(super) fn snapshot(cluster: &ClusterState, state: &ServerState, now: Now) ->
     Snapshot {
         id: me.id,
         current_epoch: cluster.current_epoch,
-        config_epoch: cluster.shown_epoch(me),
+        config_epoch: cluster.advertised_epoch(me),
         last_vote_epoch: cluster.last_vote_epoch,
         serving: cluster.serving.last,
         peers: cluster
@@ -45,7 +45,7 @@ pub(super) fn snapshot(cluster: &ClusterState, state: &ServerState, now: Now) ->
             .collect(),
         migrating: open_slots(cluster, &cluster.owners.migrating),
         importing: open_slots(cluster, &cluster.owners.importing),
-        moves: state.jobs.open.iter().map(|job| move_view(job, now)).collect(),
+        moves: state.jobs.active.iter().map(|job| move_view(job, now)).collect(),
         election: cluster.election.attempt.as_ref().filter(|_| !cluster.election.is_left_over).map(
             |plan| ElectionView {
                 delay: plan.delay.clone(),
@@ -68,7 +68,7 @@ fn move_view(job: &Job, now: Now) -> MoveView {
         is_export: job.is_export,
         slots: job.slots.ranges().collect(),
         stage: job.stage,
-        pauses: job.pauses(now.mono),
+        pauses: job.pauses_writes(now.mono),
     }
 }
 
@@ -96,7 +96,7 @@ fn peer_view(cluster: &ClusterState, peer: &Peer, now: Now, config: &Config) -> 
         nofailover: peer.nofailover,
         ping_sent: peer.ping_sent,
         pong_received: peer.pong_received,
-        config_epoch: cluster.shown_epoch(peer),
+        config_epoch: cluster.advertised_epoch(peer),
         linked: peer.link.up().is_some(),
         slots: peer.slots.ranges().collect(),
         offset: peer.offset,
@@ -155,7 +155,7 @@ pub(super) fn why(
 pub(super) fn keys_in(state: &ServerState, slot: Slot) -> Vec<(String, Option<String>)> {
     let text = |bytes: &[u8]| String::from_utf8_lossy(bytes).into_owned();
     let value = |key: &[u8]| match state.store.entry(slot, key)?.value() {
-        Value::Str(string) => Some(text(string.view(&mut itoa::Buffer::new()))),
+        Value::Str(string) => Some(text(string.as_bytes(&mut itoa::Buffer::new()))),
         Value::Hash(_) | Value::List(_) | Value::Set(_) | Value::ZSet(_) => None,
     };
     let mut keys = state.store.keys_in_slot(slot, usize::MAX);
@@ -178,7 +178,7 @@ fn link_view(repl: &Repl) -> MasterLink {
 /// Replication as snapshots show it.
 pub(super) fn repl(repl: &Repl) -> ReplView {
     ReplView {
-        histories: (repl.id.head(), repl.before.map(|(id, _)| id.head())),
+        histories: (repl.id.prefix(), repl.secondary.map(|(id, _)| id.prefix())),
         offset: repl.offset(),
         link: link_view(repl),
         backlog: repl.backlog.as_ref().map(|log| (log.first(), log.len())),

@@ -25,9 +25,9 @@ use crate::{
 };
 
 /// The sentinel part of a node.
-pub(crate) trait Watch: fmt::Debug + Send + Sync {
+pub(crate) trait Sentinel: fmt::Debug + Send + Sync {
     /// Handles an input. Returns `true` if the node has nothing more to do with it.
-    fn hear(
+    fn handle(
         &mut self,
         now: Now,
         input: &Input<'_>,
@@ -55,11 +55,11 @@ pub(crate) trait Watch: fmt::Debug + Send + Sync {
     fn view(&self) -> SentinelView;
 
     /// Clones the sentinel, so that a node can be cloned.
-    fn clone_box(&self) -> Box<dyn Watch>;
+    fn clone_box(&self) -> Box<dyn Sentinel>;
 }
 
-impl Watch for State {
-    fn hear(
+impl Sentinel for State {
+    fn handle(
         &mut self,
         now: Now,
         input: &Input<'_>,
@@ -110,12 +110,12 @@ impl Watch for State {
         view::from_state(self)
     }
 
-    fn clone_box(&self) -> Box<dyn Watch> {
+    fn clone_box(&self) -> Box<dyn Sentinel> {
         Box::new(self.clone())
     }
 }
 
-impl Clone for Box<dyn Watch> {
+impl Clone for Box<dyn Sentinel> {
     fn clone(&self) -> Self {
         self.clone_box()
     }

@@ -40,7 +40,7 @@ impl Host for ServerState {
     fn follow(&mut self, now: Now, out: &mut Outbox, master: Option<Addr>) {
         self.repl.is_replica = true;
         if let Some(master) = master {
-            replication::follow(&mut Ctx { now, state: self, out }, master);
+            replication::set_master(&mut Ctx { now, state: self, out }, master);
         }
     }
 

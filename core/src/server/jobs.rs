@@ -20,7 +20,7 @@ const FINISHED_MAX: usize = 1000;
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Jobs {
     /// Oldest first.
-    pub open: Vec<Job>,
+    pub active: Vec<Job>,
     pub finished: VecDeque<Job>,
     /// The writes of this turn, collected while an export is active.
     pub pending_writes: Vec<Vec<Vec<u8>>>,
@@ -185,7 +185,7 @@ impl Job {
     }
 
     /// Whether this job currently pauses all writes.
-    pub fn pauses(&self, now: Instant) -> bool {
+    pub fn pauses_writes(&self, now: Instant) -> bool {
         matches!(self.stage, Stage::Paused | Stage::Granted) && now < self.until
     }
 
@@ -214,28 +214,28 @@ impl Job {
 impl Jobs {
     /// Whether an export (`true`) or an import (`false`) is active.
     pub fn has_active(&self, is_export: bool) -> bool {
-        self.open.iter().any(|job| job.is_export == is_export)
+        self.active.iter().any(|job| job.is_export == is_export)
     }
 
     /// Whether `slot` is being exported (`true`) or imported (`false`).
     pub fn is_migrating(&self, slot: Slot, is_export: bool) -> bool {
-        self.open.iter().any(|job| job.is_export == is_export && job.slots.contains(slot))
+        self.active.iter().any(|job| job.is_export == is_export && job.slots.contains(slot))
     }
 
     /// Whether `slot` is being imported, so that its keys are hidden from clients.
-    pub fn hides(&self, slot: Slot) -> bool {
+    pub fn is_importing(&self, slot: Slot) -> bool {
         self.is_migrating(slot, false)
     }
 
     /// The number of keys in slots that are being imported.
     pub fn hidden_key_count(&self, keys: &Keyspace) -> usize {
-        let imports = self.open.iter().filter(|job| !job.is_export);
+        let imports = self.active.iter().filter(|job| !job.is_export);
         imports.flat_map(|job| job.slots.iter()).map(|slot| keys.count_in_slot(slot)).sum()
     }
 
     /// The ESTABLISH arguments of each active import, for RDB auxiliary fields.
     pub fn import_records(&self) -> impl Iterator<Item = String> + '_ {
-        self.open.iter().filter(|job| !job.is_export).map(|job| job.establish_args(job.peer))
+        self.active.iter().filter(|job| !job.is_export).map(|job| job.establish_args(job.peer))
     }
 
     /// Deletes the keys of a slot immediately. Their DELs are propagated incrementally.
@@ -249,7 +249,7 @@ impl Jobs {
     /// Puts a job into [`Jobs::active`] at `index`, or into the history if it has finished.
     pub fn put_back(&mut self, at: usize, mut job: Job) {
         if !job.stage.is_end() {
-            return self.open.insert(at.min(self.open.len()), job);
+            return self.active.insert(at.min(self.active.len()), job);
         }
         job.export = ExportLink::default();
         if self.finished.len() >= FINISHED_MAX {
@@ -259,8 +259,8 @@ impl Jobs {
     }
 
     /// Adds this state to the node's digest.
-    pub fn feed(&self, hash: &mut Fnv) {
-        for job in &self.open {
+    pub fn hash_into(&self, hash: &mut Fnv) {
+        for job in &self.active {
             hash.bytes(job.description().as_bytes());
             hash.bytes(&job.export.backlog);
             hash.u64(job.stage as u64);

@@ -103,7 +103,7 @@ impl Migrations {
     }
 
     /// Adds this state to the node's digest.
-    pub fn feed(&self, hash: &mut Fnv) {
+    pub fn hash_into(&self, hash: &mut Fnv) {
         hash.u64(self.dialled);
         for (id, link) in &self.links {
             hash.u64(id.0);

@@ -71,7 +71,7 @@ impl Pauses {
     }
 
     /// Ends the pauses that have expired.
-    pub fn end_due(&mut self, now: Instant) {
+    pub fn expire(&mut self, now: Instant) {
         for pause in &mut self.pauses {
             if pause.is_some_and(|pause| pause.until <= now) {
                 *pause = None;
@@ -153,7 +153,7 @@ impl Pauses {
     }
 
     /// Adds this state to the node's digest.
-    pub fn feed(&self, hash: &mut Fnv) {
+    pub fn hash_into(&self, hash: &mut Fnv) {
         // The slot migration pause is derived from the jobs, which are hashed separately.
         for pause in &self.pauses[..Purpose::SlotMigration as usize] {
             hash.u64(
@@ -186,7 +186,7 @@ mod tests {
         assert_eq!(pauses.paused(at(10)), Some(Scope::All));
         assert_eq!(pauses.paused(at(50)), Some(Scope::Writes));
         assert_eq!(pauses.next_deadline(), at(50));
-        pauses.end_due(at(50));
+        pauses.expire(at(50));
         assert_eq!(pauses.next_deadline(), at(100));
         pauses.unpause(Purpose::Failover);
         assert!(pauses.is_idle());

@@ -220,7 +220,7 @@ impl Persist {
     }
 
     /// Adds this state to the node's digest.
-    pub fn feed(&self, hash: &mut Fnv) {
+    pub fn hash_into(&self, hash: &mut Fnv) {
         hash.u64(self.aof.state as u64);
         hash.bytes(&self.aof.buffer);
         hash.u64(self.aof.size);

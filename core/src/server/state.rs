@@ -49,7 +49,7 @@ pub(crate) struct ServerState {
     /// Client-side caching (CLIENT TRACKING).
     pub tracking: Tracking,
     /// Command statistics, the slow log and monitors.
-    pub record: Statistics,
+    pub command_stats: Statistics,
     /// The script cache and engine.
     pub scripts: Scripts,
     /// This server handles the connections of a sentinel, and has no keys.
@@ -77,7 +77,7 @@ impl ServerState {
             blocked: Blocked::default(),
             rng,
             stats: Stats::default(),
-            record: Statistics::default(),
+            command_stats: Statistics::default(),
             tracking: Tracking::default(),
             scripts: Scripts::default(),
             is_sentinel: false,
@@ -98,11 +98,11 @@ impl ServerState {
 
     /// Whether clients can see `key`: its slot is not being imported.
     pub(crate) fn is_visible(&self, key: &[u8]) -> bool {
-        self.jobs.open.is_empty() || !self.jobs.hides(key_slot(key))
+        self.jobs.active.is_empty() || !self.jobs.is_importing(key_slot(key))
     }
 
     /// Applies the directives about keys and the backlog.
-    pub(crate) fn follow_config(&mut self) {
+    pub(crate) fn apply_config(&mut self) {
         let events = self.config.notify_keyspace_events;
         let notifies = events.has(event::KEYSPACE | event::KEYEVENT);
         self.store.track_new_keys(notifies && events.has(event::NEW));
@@ -119,7 +119,7 @@ pub(crate) struct DebugSettings {
     /// Expired keys stay until a client asks for them (`DEBUG SET-ACTIVE-EXPIRE 0`).
     pub active_expire_disabled: bool,
     /// The process ID reported by the driver, or 0 if there is no process.
-    pub process: u32,
+    pub pid: u32,
 }
 
 /// Counters that INFO shows; nothing depends on them.

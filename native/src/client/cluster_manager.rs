@@ -22,7 +22,7 @@ use crate::{
 /// How a run of the cluster manager ended.
 #[derive(Debug)]
 pub(crate) struct ManagerOutcome {
-    pub good: bool,
+    pub is_success: bool,
     /// The last text that the manager printed.
     pub last_output: String,
 }
@@ -68,11 +68,11 @@ pub(crate) fn run_with_output(
             Step::Ask(text) => {
                 print(&text);
                 let Some(line) = read_line() else {
-                    return ManagerOutcome { good: false, last_output };
+                    return ManagerOutcome { is_success: false, last_output };
                 };
                 Answer::Line(line)
             }
-            Step::End { good } => return ManagerOutcome { good, last_output },
+            Step::End { good } => return ManagerOutcome { is_success: good, last_output },
         }
     }
 }
@@ -88,5 +88,5 @@ fn request(
         Entry::Occupied(node) => node.into_mut(),
         Entry::Vacant(entry) => entry.insert(open(to)?),
     };
-    node.ask(command)
+    node.request(command)
 }

@@ -18,7 +18,7 @@ use crate::platform;
 const DEFAULT_TIMEOUT: Duration = Duration::from_secs(10);
 
 /// The loopback address with this port.
-pub(crate) const fn here(port: u16) -> Addr {
+pub(crate) const fn localhost(port: u16) -> Addr {
     Addr { ip: IpAddr::V4(Ipv4Addr::LOCALHOST), port }
 }
 
@@ -26,15 +26,15 @@ pub(crate) const fn here(port: u16) -> Addr {
 /// servers.
 pub(crate) trait ConnectionFilter: Send + Sync {
     /// Called before connecting.
-    fn admits(&self, to: Addr) -> io::Result<()>;
+    fn check_connect(&self, to: Addr) -> io::Result<()>;
     /// Called before a command is sent.
-    fn passes(&self, to: Addr, command: &[&[u8]]) -> io::Result<()>;
+    fn check_command(&self, to: Addr, command: &[&[u8]]) -> io::Result<()>;
 }
 
 static FILTER: OnceLock<Box<dyn ConnectionFilter>> = OnceLock::new();
 
 /// Installs the filter for the rest of the process's life.
-pub(crate) fn fence_in(filter: impl ConnectionFilter + 'static) {
+pub(crate) fn install_filter(filter: impl ConnectionFilter + 'static) {
     FILTER.get_or_init(|| Box::new(filter));
 }
 
@@ -53,11 +53,11 @@ impl Connection {
 
     /// Connects to a host by its name or address.
     pub(crate) fn open_by_name(host: &str, port: u16) -> io::Result<Self> {
-        Self::open_within(host, port, DEFAULT_TIMEOUT)
+        Self::open_with_timeout(host, port, DEFAULT_TIMEOUT)
     }
 
     /// Connects to a host, with `timeout` for connecting and for each read and write.
-    pub(crate) fn open_within(host: &str, port: u16, timeout: Duration) -> io::Result<Self> {
+    pub(crate) fn open_with_timeout(host: &str, port: u16, timeout: Duration) -> io::Result<Self> {
         let mut last_error = io::Error::new(io::ErrorKind::NotFound, "this name has no address");
         for to in (host, port).to_socket_addrs()? {
             match Self::connect(to, timeout) {
@@ -70,16 +70,16 @@ impl Connection {
 
     fn connect(to: SocketAddr, timeout: Duration) -> io::Result<Self> {
         if let Some(filter) = FILTER.get() {
-            filter.admits(Addr { ip: to.ip(), port: to.port() })?;
+            filter.check_connect(Addr { ip: to.ip(), port: to.port() })?;
         }
         let stream = platform::net::connect(to, timeout)?;
         stream.set_write_timeout(Some(timeout))?;
         stream.set_nodelay(true)?;
-        Self { stream, unread: Vec::new() }.waiting(Some(timeout))
+        Self { stream, unread: Vec::new() }.with_read_timeout(Some(timeout))
     }
 
     /// Sets the read timeout. Use `None` for blocking commands and subscriptions.
-    pub(crate) fn waiting(self, timeout: Option<Duration>) -> io::Result<Self> {
+    pub(crate) fn with_read_timeout(self, timeout: Option<Duration>) -> io::Result<Self> {
         self.stream.set_read_timeout(timeout)?;
         Ok(self)
     }
@@ -91,26 +91,27 @@ impl Connection {
     }
 
     /// A second handle to the socket. Shutting it down interrupts a blocked read.
-    pub(crate) fn hold(&self) -> io::Result<TcpStream> {
+    pub(crate) fn try_clone_stream(&self) -> io::Result<TcpStream> {
         self.stream.try_clone()
     }
 
     /// Sends a command and waits for its reply.
-    pub(crate) fn ask<W: AsRef<[u8]>>(&mut self, args: &[W]) -> io::Result<Value> {
-        self.say(args)?;
-        self.hear()
+    pub(crate) fn request<W: AsRef<[u8]>>(&mut self, args: &[W]) -> io::Result<Value> {
+        self.send(args)?;
+        self.receive()
     }
 
     /// Sends a command.
-    pub(crate) fn say<W: AsRef<[u8]>>(&mut self, args: &[W]) -> io::Result<()> {
+    pub(crate) fn send<W: AsRef<[u8]>>(&mut self, args: &[W]) -> io::Result<()> {
         if let Some(filter) = FILTER.get() {
-            filter.passes(self.peer()?, &args.iter().map(AsRef::as_ref).collect::<Vec<_>>())?;
+            filter
+                .check_command(self.peer()?, &args.iter().map(AsRef::as_ref).collect::<Vec<_>>())?;
         }
         self.stream.write_all(&encode_command(args))
     }
 
     /// Waits for the next reply.
-    pub(crate) fn hear(&mut self) -> io::Result<Value> {
+    pub(crate) fn receive(&mut self) -> io::Result<Value> {
         let mut chunk = [0; 16 << 10];
         let mut progress = ReplyProgress { offset: 0, remaining: 1 };
         loop {

@@ -17,13 +17,13 @@ const TIMEOUT: Duration = Duration::from_secs(1);
 pub(crate) enum NoReply {
     /// The connection was refused or closed.
     #[error("nothing listens there")]
-    Nobody,
+    ConnectionRefused,
     /// The node is frozen or unreachable.
     #[error("no answer within a second")]
-    Late,
+    TimedOut,
     /// An error reply.
     #[error("{0}")]
-    Refuses(String),
+    Rejected(String),
     /// Any other failure.
     #[error("{0}")]
     Other(String),
@@ -33,9 +33,9 @@ impl NoReply {
     /// The id that the page translates, or the error text itself.
     pub(crate) fn id(&self) -> &str {
         match self {
-            Self::Nobody => "nobody",
-            Self::Late => "late",
-            Self::Refuses(reason) | Self::Other(reason) => reason,
+            Self::ConnectionRefused => "nobody",
+            Self::TimedOut => "late",
+            Self::Rejected(reason) | Self::Other(reason) => reason,
         }
     }
 }
@@ -46,8 +46,8 @@ impl From<io::Error> for NoReply {
             io::ErrorKind::ConnectionRefused
             | io::ErrorKind::ConnectionReset
             | io::ErrorKind::BrokenPipe
-            | io::ErrorKind::UnexpectedEof => Self::Nobody,
-            io::ErrorKind::TimedOut | io::ErrorKind::WouldBlock => Self::Late,
+            | io::ErrorKind::UnexpectedEof => Self::ConnectionRefused,
+            io::ErrorKind::TimedOut | io::ErrorKind::WouldBlock => Self::TimedOut,
             _ => Self::Other(error.to_string()),
         }
     }
@@ -55,28 +55,28 @@ impl From<io::Error> for NoReply {
 
 /// Connects and authenticates.
 pub(crate) fn open(to: &Address) -> Result<Connection, NoReply> {
-    let mut node = Connection::open_within(&to.host, to.port, TIMEOUT)?;
+    let mut node = Connection::open_with_timeout(&to.host, to.port, TIMEOUT)?;
     if let Some(command) = to.auth_command() {
-        let reply = node.ask(&command)?;
+        let reply = node.request(&command)?;
         // A server without a password rejects AUTH, which is harmless.
         if let Some(reason) = reply.as_error().filter(|reason| !reason.contains("AUTH")) {
-            return Err(NoReply::Refuses(reason.to_owned()));
+            return Err(NoReply::Rejected(reason.to_owned()));
         }
     }
     Ok(node)
 }
 
 /// Sends all commands in one pipeline, and collects the replies.
-pub(crate) fn ask(node: &mut Connection) -> Result<RemoteSnapshot, NoReply> {
+pub(crate) fn fetch_snapshot(node: &mut Connection) -> Result<RemoteSnapshot, NoReply> {
     for command in COMMANDS {
-        node.say(command)?;
+        node.send(command)?;
     }
     let mut replies = Vec::with_capacity(COMMANDS.len());
     for _ in COMMANDS {
         // A server that rejects the connection sends one error and closes it.
-        let reply = node.hear()?;
+        let reply = node.receive()?;
         if let Some(reason) = reply.as_error() {
-            return Err(NoReply::Refuses(reason.to_owned()));
+            return Err(NoReply::Rejected(reason.to_owned()));
         }
         replies.push(reply);
     }

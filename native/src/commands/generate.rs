@@ -6,7 +6,7 @@ use anyhow::Context as _;
 use clap::{Args, Command};
 use clap_complete::Shell;
 
-use crate::terminal::{print_bytes, say};
+use crate::terminal::{print_bytes, print_line};
 
 pub(crate) const COMPLETIONS_EXAMPLES: &str = "\
 Examples:
@@ -54,6 +54,6 @@ pub(crate) fn man(args: &ManArgs, command: Command) -> anyhow::Result<()> {
     fs::create_dir_all(folder)
         .and_then(|()| clap_mangen::generate_to(command, folder))
         .with_context(|| format!("cannot write to {}", folder.display()))?;
-    say(&format!("The man pages are in {}.", folder.display()));
+    print_line(&format!("The man pages are in {}.", folder.display()));
     Ok(())
 }

@@ -28,7 +28,7 @@ pub(crate) struct RepairsArgs {
 }
 
 pub(crate) fn run(args: &RepairsArgs) -> anyhow::Result<()> {
-    terminal::print(&text(args.id.as_deref(), args.lang.unwrap_or_else(Lang::here))?);
+    terminal::print(&text(args.id.as_deref(), args.lang.unwrap_or_else(Lang::detect))?);
     Ok(())
 }
 

@@ -79,7 +79,7 @@ fn every_message_is_used() {
 #[test]
 fn messages_are_in_the_current_language_unless_the_call_names_one() {
     assert_eq!(t!("list-separator"), ", ");
-    Lang::Zh.speak();
+    Lang::Zh.set_current();
     assert_eq!(t!("list-separator"), "、");
     assert_eq!(t!(Lang::En, "list-separator"), ", ");
 }

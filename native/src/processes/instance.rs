@@ -26,7 +26,7 @@ use crate::{
 };
 
 /// How often to poll for a condition in another process.
-pub(crate) const LOOK_AGAIN: Duration = Duration::from_millis(50);
+pub(crate) const POLL_INTERVAL: Duration = Duration::from_millis(50);
 /// How long a server may take to shut down.
 const STOP_TIMEOUT: Duration = Duration::from_secs(15);
 
@@ -34,9 +34,9 @@ const SERVER_CONF: &str = "redis.conf";
 /// An instance with this file is a sentinel.
 const SENTINEL_CONF: &str = "sentinel.conf";
 /// The name of the log file.
-pub(crate) const LOG: &str = "node.log";
+pub(crate) const LOG_FILE: &str = "node.log";
 /// The name of the file with the process ID.
-pub(crate) const PID: &str = "node.pid";
+pub(crate) const PID_FILE: &str = "node.pid";
 /// The directive that says which server Slotscope behaves like.
 pub(crate) const LIKE_DIRECTIVE: &str = "slotscope-like";
 /// The file that names the program to run. It is absent for Slotscope itself.
@@ -66,11 +66,11 @@ pub(crate) struct Instance {
 
 /// The outcome of [`Instance::stop`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Stopped {
-    Yes,
-    WasGone,
+pub(crate) enum StopOutcome {
+    Stopped,
+    NotRunning,
     /// The server is still running: it cannot save a snapshot, and has no AOF.
-    Refuses,
+    CannotSave,
 }
 
 impl Instance {
@@ -80,7 +80,7 @@ impl Instance {
     }
 
     /// The instance in this folder. The port is 0 if the folder's name is not a port.
-    pub(crate) fn at(folder: &Path) -> Self {
+    pub(crate) fn from_folder(folder: &Path) -> Self {
         // `.` has no name of its own.
         let folder = platform::fs::canonicalize(folder).unwrap_or_else(|_| folder.into());
         let name = folder.file_name().and_then(|name| name.to_str());
@@ -114,13 +114,13 @@ impl Instance {
     }
 
     /// The address and passwords for connecting to this instance.
-    pub(crate) fn door(&self) -> Login {
-        Login::of(self)
+    pub(crate) fn login(&self) -> Login {
+        Login::for_instance(self)
     }
 
     /// The path of the log file.
     pub(crate) fn log(&self) -> PathBuf {
-        self.folder.join(LOG)
+        self.folder.join(LOG_FILE)
     }
 
     /// The path of `nodes.conf`.
@@ -274,8 +274,8 @@ impl Instance {
     pub(super) fn finish_startup(&self) -> anyhow::Result<()> {
         drop(fs::remove_file(self.folder.join(STDERR_FILE)));
         let Some(appendonly) = self.appendonly_override() else { return Ok(()) };
-        let mut server = self.door().open()?;
-        let mut execute = |args: &[&str]| match server.ask(args)?.as_error() {
+        let mut server = self.login().open()?;
+        let mut execute = |args: &[&str]| match server.request(args)?.as_error() {
             Some(error) => bail!("{}: {error}", args.join(" ")),
             None => Ok(()),
         };
@@ -305,25 +305,25 @@ impl Instance {
     }
 
     /// Shuts the process down, and waits for as long as it is saving.
-    pub(crate) fn stop(&self) -> anyhow::Result<Stopped> {
-        let Some(pid) = self.pid() else { return Ok(Stopped::WasGone) };
+    pub(crate) fn stop(&self) -> anyhow::Result<StopOutcome> {
+        let Some(pid) = self.pid() else { return Ok(StopOutcome::NotRunning) };
         let has_signal = control(pid, process::terminate)?;
         // A paused process handles the signal only after it resumes.
         control(pid, process::resume)?;
-        if !has_signal && self.stranger().is_none() {
+        if !has_signal && self.foreign_server().is_none() {
             // A successful SHUTDOWN has no reply. The loop below handles a failed one.
-            drop(self.door().open().and_then(|mut server| server.ask(&["SHUTDOWN"])));
+            drop(self.login().open().and_then(|mut server| server.request(&["SHUTDOWN"])));
         }
         while !wait_for_exit(pid) {
             if self.is_saving() {
                 continue;
             }
             if self.kind() == Kind::Server && self.data() != DataSource::Aof {
-                return Ok(Stopped::Refuses);
+                return Ok(StopOutcome::CannotSave);
             }
             control(pid, process::kill)?;
         }
-        Ok(Stopped::Yes)
+        Ok(StopOutcome::Stopped)
     }
 
     /// Whether a snapshot is being written.
@@ -366,7 +366,7 @@ impl Instance {
     /// The file names in the folder: the server's own, and all others.
     fn files(&self) -> (Vec<String>, Vec<String>) {
         let mut own: BTreeSet<String> =
-            [SERVER_CONF, SENTINEL_CONF, NODES_CONF, LOG, PID, PROGRAM_FILE, STDERR_FILE]
+            [SERVER_CONF, SENTINEL_CONF, NODES_CONF, LOG_FILE, PID_FILE, PROGRAM_FILE, STDERR_FILE]
                 .map(str::to_owned)
                 .into();
         for (directive, default) in [
@@ -374,8 +374,8 @@ impl Instance {
             ("appenddirname", "appendonlydir"),
             ("appendfilename", "appendonly.aof"),
             ("cluster-config-file", NODES_CONF),
-            ("logfile", LOG),
-            ("pidfile", PID),
+            ("logfile", LOG_FILE),
+            ("pidfile", PID_FILE),
             ("unixsocket", "redis.sock"),
         ] {
             own.insert(default.into());
@@ -412,7 +412,7 @@ fn wait_for_exit(pid: Pid) -> bool {
         if started_at.elapsed() > STOP_TIMEOUT {
             return false;
         }
-        thread::sleep(LOOK_AGAIN);
+        thread::sleep(POLL_INTERVAL);
     }
     true
 }
@@ -445,13 +445,13 @@ mod tests {
     fn a_foreign_pid_is_ignored() {
         let dir = tempfile::tempdir().unwrap();
         let instance = Instance::new(dir.path(), 7000);
-        assert_eq!(instance.process(), Process::Gone, "no pid file");
+        assert_eq!(instance.process(), Process::NotRunning, "no pid file");
         fs::create_dir(&instance.folder).unwrap();
         for text in ["", "nonsense", "-4", &std::process::id().to_string()] {
-            fs::write(instance.folder.join(PID), text).unwrap();
-            assert_eq!(instance.process(), Process::Gone, "{text}");
+            fs::write(instance.folder.join(PID_FILE), text).unwrap();
+            assert_eq!(instance.process(), Process::NotRunning, "{text}");
         }
-        assert!(instance.stop().unwrap() == Stopped::WasGone && !instance.kill().unwrap());
+        assert!(instance.stop().unwrap() == StopOutcome::NotRunning && !instance.kill().unwrap());
         fs::write(dir.path().join("notes.txt"), "").unwrap();
         fs::create_dir(dir.path().join("other")).unwrap();
         assert_eq!(Instance::all(dir.path()).unwrap(), std::slice::from_ref(&instance));

@@ -6,7 +6,7 @@ use slotscope_core::{client::Value, endpoint::Addr};
 
 use super::instance::Instance;
 use crate::{
-    client::connection::{Connection, here},
+    client::connection::{Connection, localhost},
     platform::process::Pid,
 };
 
@@ -15,7 +15,7 @@ pub(crate) const PASSWORD_VAR: &str = "REDISCLI_AUTH";
 /// The timeout for a probe. A frozen server accepts connections, but never replies.
 const PROBE_TIMEOUT: Duration = Duration::from_secs(1);
 /// The default folder of `create-cluster`.
-pub(crate) const USUAL_FOLDER: &str = "slotscope-cluster";
+pub(crate) const DEFAULT_CLUSTER_DIR: &str = "slotscope-cluster";
 
 /// A server's address, and the passwords to try.
 #[derive(Clone, Debug)]
@@ -26,29 +26,32 @@ pub(crate) struct Login {
 
 /// The result of probing a server.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum Greeting {
+pub(crate) enum Readiness {
     /// The server answers. Its pid is unknown if it requires a password.
     Ready(Option<Pid>),
     /// The server is loading its dataset.
-    Loads,
+    Loading,
     /// The connection failed or timed out.
-    Silence,
+    NoAnswer,
 }
 
 impl Login {
     /// The login for an instance, with the password from its configuration.
-    pub(crate) fn of(instance: &Instance) -> Self {
+    pub(crate) fn for_instance(instance: &Instance) -> Self {
         let own = instance.directive("requirepass").filter(|password| !password.is_empty());
         Self {
-            addr: here(instance.port),
+            addr: localhost(instance.port),
             passwords: own.into_iter().chain(password_from_env()).collect(),
         }
     }
 
     /// The login for any address. For a loopback address, the default folder may have the password.
-    pub(crate) fn at(addr: Addr) -> Self {
+    pub(crate) fn for_addr(addr: Addr) -> Self {
         if addr.ip.is_loopback() {
-            return Self { addr, ..Self::of(&Instance::new(Path::new(USUAL_FOLDER), addr.port)) };
+            return Self {
+                addr,
+                ..Self::for_instance(&Instance::new(Path::new(DEFAULT_CLUSTER_DIR), addr.port))
+            };
         }
         Self { addr, passwords: password_from_env().into_iter().collect() }
     }
@@ -59,15 +62,15 @@ impl Login {
     }
 
     /// Like [`Self::open`], with a timeout for each reply.
-    pub(crate) fn open_within(&self, timeout: Duration) -> io::Result<Connection> {
-        self.authenticate(Connection::open(self.addr)?.waiting(Some(timeout))?)
+    pub(crate) fn open_with_timeout(&self, timeout: Duration) -> io::Result<Connection> {
+        self.authenticate(Connection::open(self.addr)?.with_read_timeout(Some(timeout))?)
     }
 
     /// Tries each password. It is not an error if all fail: a server without a password rejects
     /// AUTH, but serves commands.
     fn authenticate(&self, mut server: Connection) -> io::Result<Connection> {
         for password in &self.passwords {
-            if server.ask(&["AUTH", password.as_str()])?.as_error().is_none() {
+            if server.request(&["AUTH", password.as_str()])?.as_error().is_none() {
                 break;
             }
         }
@@ -75,22 +78,23 @@ impl Login {
     }
 
     /// Checks whether the server is ready.
-    pub(crate) fn knock(&self) -> Greeting {
-        let info = self.open_within(PROBE_TIMEOUT).and_then(|mut server| server.ask(&["INFO"]));
+    pub(crate) fn probe(&self) -> Readiness {
+        let info =
+            self.open_with_timeout(PROBE_TIMEOUT).and_then(|mut server| server.request(&["INFO"]));
         match info {
-            Err(_) => Greeting::Silence,
-            Ok(info) if is_loading(&info) => Greeting::Loads,
+            Err(_) => Readiness::NoAnswer,
+            Ok(info) if is_loading(&info) => Readiness::Loading,
             Ok(info) => {
-                Greeting::Ready(field(&info, "process_id").and_then(|pid| pid.parse().ok()))
+                Readiness::Ready(field(&info, "process_id").and_then(|pid| pid.parse().ok()))
             }
         }
     }
 
     /// The server's pid and working directory, as far as it reports them.
     pub(super) fn identify(&self) -> Option<(Option<Pid>, Option<String>)> {
-        let mut server = self.open_within(PROBE_TIMEOUT).ok()?;
-        let info = server.ask(&["INFO", "server"]).ok()?;
-        let dir = server.ask(&["CONFIG", "GET", "dir"]).ok()?;
+        let mut server = self.open_with_timeout(PROBE_TIMEOUT).ok()?;
+        let info = server.request(&["INFO", "server"]).ok()?;
+        let dir = server.request(&["CONFIG", "GET", "dir"]).ok()?;
         let dir = dir.as_array().and_then(|pair| pair.get(1)?.as_str().map(str::to_owned));
         Some((field(&info, "process_id").and_then(|pid| pid.parse().ok()), dir))
     }

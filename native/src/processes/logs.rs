@@ -13,10 +13,10 @@ use clap::Args;
 use jiff::Zoned;
 
 use super::{
-    instance::{Instance, LOOK_AGAIN},
+    instance::{Instance, POLL_INTERVAL},
     ownership::Process,
 };
-use crate::terminal::{complain, escaped, print_raw};
+use crate::terminal::{escape_controls, print_error, print_raw};
 
 /// Lines about persistence are hidden by default, because they would bury the rest.
 const PERSISTENCE_KEYWORDS: [&str; 9] = [
@@ -52,7 +52,7 @@ const FAULT_TIME_FILE: &str = "trouble-began";
 /// Records that a fault is about to be injected, so that `logs` starts there. While an instance is
 /// down or paused, further faults count as part of the first.
 pub(crate) fn record_fault_time(dir: &Path) {
-    let is_running = |instance: &Instance| matches!(instance.process(), Process::Runs(_));
+    let is_running = |instance: &Instance| matches!(instance.process(), Process::Running(_));
     if Instance::all(dir).unwrap_or_default().iter().all(is_running) {
         let now = Zoned::now().strftime("%Y %m %d %H:%M:%S%.3f").to_string();
         // Without the file, logs are shown from the beginning.
@@ -110,11 +110,11 @@ pub(crate) fn logs(
                 .map(|(count, label)| format!("{count} lines {label}"))
                 .collect();
             if !omitted.is_empty() {
-                complain(&format!("(left out: {}; --all shows them)", omitted.join(", ")));
+                print_error(&format!("(left out: {}; --all shows them)", omitted.join(", ")));
             }
             return Ok(());
         }
-        thread::sleep(LOOK_AGAIN);
+        thread::sleep(POLL_INTERVAL);
     }
 }
 
@@ -168,7 +168,7 @@ impl Entry {
             Some(n) => format!("\x1b[{}m{}\x1b[0m", 31 + n % 6, self.port),
             None => self.port.to_string(),
         };
-        format!("{time:<12} {port} {}\n", escaped(&annotate_ids(&self.text, names)))
+        format!("{time:<12} {port} {}\n", escape_controls(&annotate_ids(&self.text, names)))
     }
 }
 

@@ -16,12 +16,12 @@ use std::{fs, path::Path};
 
 use anyhow::{anyhow, bail};
 
-use self::instance::{Instance, Stopped, control};
+use self::instance::{Instance, StopOutcome, control};
 pub(crate) use self::start::{Configure, Failures, can_run, describe_port_owner, start};
 use crate::{
     lang::t,
     platform::{self, process},
-    terminal::say,
+    terminal::print_line,
 };
 
 /// Creates a folder for server files, if it does not exist.
@@ -50,12 +50,12 @@ pub(crate) fn stop_for_restart(
     let (mut stopped, mut still_running) = (Vec::new(), Failures::default());
     for instance in instances {
         match instance.stop()? {
-            Stopped::Yes => {
+            StopOutcome::Stopped => {
                 let port = instance.port;
-                say(&t!("process-stopped", port));
+                print_line(&t!("process-stopped", port));
             }
-            Stopped::WasGone => {}
-            Stopped::Refuses => {
+            StopOutcome::NotRunning => {}
+            StopOutcome::CannotSave => {
                 still_running.add(instance, &save_failed_message(instance));
                 continue;
             }
@@ -78,7 +78,7 @@ fn save_failed_message(instance: &Instance) -> String {
 pub(crate) fn kill(instances: &[Instance]) -> anyhow::Result<()> {
     for instance in instances {
         let port = instance.port;
-        say(&match instance.kill()? {
+        print_line(&match instance.kill()? {
             true => t!("process-killed", port),
             false => t!("process-not-running", port),
         });
@@ -91,7 +91,7 @@ pub(crate) fn pause(instances: &[Instance], resume: &str) -> anyhow::Result<()> 
     for instance in instances {
         let Some(pid) = instance.pid() else { bail!("{} is not running", instance.port) };
         control(pid, process::pause)?;
-        say(&format!("{0}: paused; `{resume} {0}` lets it go on", instance.port));
+        print_line(&format!("{0}: paused; `{resume} {0}` lets it go on", instance.port));
     }
     Ok(())
 }
@@ -100,7 +100,7 @@ pub(crate) fn resume(instances: &[Instance]) -> anyhow::Result<()> {
     for instance in instances {
         let Some(pid) = instance.pid() else { bail!("{} is not running", instance.port) };
         control(pid, process::resume)?;
-        say(&format!("{}: goes on", instance.port));
+        print_line(&format!("{}: goes on", instance.port));
     }
     Ok(())
 }
@@ -111,20 +111,20 @@ pub(crate) fn stop(instances: &[Instance]) -> anyhow::Result<()> {
     for instance in instances {
         let port = instance.port;
         match instance.stop() {
-            Ok(Stopped::Yes) => say(&t!("process-stopped", port)),
-            Ok(Stopped::WasGone) => match instance.stranger() {
-                None => say(&t!("process-not-running", port)),
-                Some(foreign) => say(&format!(
+            Ok(StopOutcome::Stopped) => print_line(&t!("process-stopped", port)),
+            Ok(StopOutcome::NotRunning) => match instance.foreign_server() {
+                None => print_line(&t!("process-not-running", port)),
+                Some(foreign) => print_line(&format!(
                     "{0}: was not running. On port {0} is {foreign}, which stays.",
                     instance.port
                 )),
             },
-            Ok(Stopped::Refuses) => {
-                say(&format!("{}: {}", instance.port, save_failed_message(instance)));
+            Ok(StopOutcome::CannotSave) => {
+                print_line(&format!("{}: {}", instance.port, save_failed_message(instance)));
                 still_running.push(instance.port.to_string());
             }
             Err(error) => {
-                say(&format!("{}: {error:#}", instance.port));
+                print_line(&format!("{}: {error:#}", instance.port));
                 still_running.push(instance.port.to_string());
             }
         }
@@ -157,7 +157,7 @@ pub(crate) fn clean(dir: &Path, instances: &[Instance]) -> anyhow::Result<()> {
         } else {
             format!("; not from a server, so it stays: {}", kept.join(", "))
         };
-        say(&format!("{}: files removed{kept}", instance.port));
+        print_line(&format!("{}: files removed{kept}", instance.port));
     }
     logs::clear_fault_time(dir);
     drop(fs::remove_dir(dir));
@@ -172,11 +172,11 @@ pub(crate) fn call(instances: &[Instance], command: &[String]) -> anyhow::Result
         bail!("none of them is running");
     }
     for instance in running {
-        let reply = instance.door().open().and_then(|mut connection| connection.ask(command));
+        let reply = instance.login().open().and_then(|mut connection| connection.request(command));
         let text = reply.map_or_else(|error| error.to_string(), |reply| reply.to_text());
         // A multi-line reply starts on its own line.
         let separator = if text.trim_end().contains('\n') { '\n' } else { ' ' };
-        say(&format!("{}:{separator}{}", instance.port, text.trim_end()));
+        print_line(&format!("{}:{separator}{}", instance.port, text.trim_end()));
     }
     Ok(())
 }

@@ -9,7 +9,7 @@
 
 use std::{fs, path::Path, time::SystemTime};
 
-use super::instance::{Instance, PID};
+use super::instance::{Instance, PID_FILE};
 use crate::platform::{
     fs::is_same,
     process::{self, Pid},
@@ -18,10 +18,10 @@ use crate::platform::{
 /// The state of an instance's process.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Process {
-    Runs(Pid),
+    Running(Pid),
     /// Frozen by a signal.
     Paused(Pid),
-    Gone,
+    NotRunning,
 }
 
 /// A server that listens on an instance's port, but has another working directory.
@@ -58,22 +58,22 @@ pub(crate) enum DataSource {
 impl Instance {
     /// The state of the process that runs in this folder.
     pub(crate) fn process(&self) -> Process {
-        let Some(pid) = self.pid() else { return Process::Gone };
-        if process::is_paused(pid) { Process::Paused(pid) } else { Process::Runs(pid) }
+        let Some(pid) = self.pid() else { return Process::NotRunning };
+        if process::is_paused(pid) { Process::Paused(pid) } else { Process::Running(pid) }
     }
 
     /// The pid of the running or paused process.
     pub(crate) fn pid(&self) -> Option<Pid> {
         let recorded = self.read_pid_file().filter(|pid| belongs_to(*pid, self));
         recorded.or_else(|| find_server_in(&self.folder)).or_else(|| {
-            let (pid, dir) = self.door().identify()?;
+            let (pid, dir) = self.login().identify()?;
             is_same(Path::new(&dir?), &self.folder).then_some(pid?)
         })
     }
 
     /// The server on this port, if it runs in another folder.
-    pub(crate) fn stranger(&self) -> Option<ForeignProcess> {
-        let (pid, dir) = self.door().identify()?;
+    pub(crate) fn foreign_server(&self) -> Option<ForeignProcess> {
+        let (pid, dir) = self.login().identify()?;
         let is_own = dir.as_deref().is_some_and(|dir| is_same(Path::new(dir), &self.folder));
         (!is_own).then_some(ForeignProcess { pid, dir })
     }
@@ -84,7 +84,7 @@ impl Instance {
     }
 
     fn read_pid_file(&self) -> Option<Pid> {
-        let name = self.directive("pidfile").unwrap_or_else(|| PID.into());
+        let name = self.directive("pidfile").unwrap_or_else(|| PID_FILE.into());
         let text = fs::read_to_string(self.folder.join(name)).ok()?;
         text.trim().parse().ok()
     }

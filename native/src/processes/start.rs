@@ -10,8 +10,8 @@ use anyhow::bail;
 use tokio::{runtime, signal, time};
 
 use super::{
-    instance::{Instance, LOOK_AGAIN},
-    login::Greeting,
+    instance::{Instance, POLL_INTERVAL},
+    login::Readiness,
     ownership::Process,
 };
 use crate::{
@@ -21,7 +21,7 @@ use crate::{
         process::{Pid, find_program},
     },
     shell::Shell,
-    terminal::say,
+    terminal::print_line,
 };
 
 /// A process that does not answer within this time has failed, unless it is loading.
@@ -41,7 +41,7 @@ impl Failures {
     /// Records a failure and prints its reason.
     pub(crate) fn add(&mut self, instance: &Instance, reason: &str) {
         self.0.push(instance.port);
-        say(&failure_message(instance, reason));
+        print_line(&failure_message(instance, reason));
     }
 
     pub(crate) fn ports(&self) -> &[u16] {
@@ -100,7 +100,7 @@ async fn start_all(
     for (instance, child) in started {
         let port = instance.port;
         match wait_until_ready(instance, child).await {
-            Ok(pid) => say(&t!("process-ready", port, pid)),
+            Ok(pid) => print_line(&t!("process-ready", port, pid)),
             Err(reason) => {
                 failures.add(instance, &format!("{reason:#}"));
                 drop(child.kill());
@@ -113,7 +113,7 @@ async fn start_all(
 
 /// The message for a failed start, with advice if a data file is damaged.
 fn failure_message(instance: &Instance, reason: &str) -> String {
-    let (port, folder) = (instance.port, Shell::here().quote(&instance.folder));
+    let (port, folder) = (instance.port, Shell::detect().quote(&instance.folder));
     let is_damaged =
         ["append only file", "AOF", "RDB", "rdb file"].iter().any(|word| reason.contains(word));
     if !is_damaged {
@@ -132,13 +132,13 @@ async fn spawn_if_stopped(
 ) -> anyhow::Result<Option<Child>> {
     let port = instance.port;
     if let Some(pid) = live_pid(instance).await {
-        say(&t!("process-already-running", port, pid));
+        print_line(&t!("process-already-running", port, pid));
         return Ok(None);
     }
     await_port(instance).await?;
     configure(instance)?;
     let folder = instance.folder.display();
-    say(&t!("process-starting", port, folder));
+    print_line(&t!("process-starting", port, folder));
     instance.start().map(Some)
 }
 
@@ -148,14 +148,14 @@ async fn live_pid(instance: &Instance) -> Option<Pid> {
     let started_at = Instant::now();
     loop {
         let pid = match instance.process() {
-            Process::Gone => return None,
+            Process::NotRunning => return None,
             Process::Paused(pid) => return Some(pid),
-            Process::Runs(pid) => pid,
+            Process::Running(pid) => pid,
         };
-        if instance.door().knock() != Greeting::Silence || started_at.elapsed() > START_TIMEOUT {
+        if instance.login().probe() != Readiness::NoAnswer || started_at.elapsed() > START_TIMEOUT {
             return Some(pid);
         }
-        time::sleep(LOOK_AGAIN).await;
+        time::sleep(POLL_INTERVAL).await;
     }
 }
 
@@ -171,14 +171,14 @@ async fn await_port(instance: &Instance) -> anyhow::Result<()> {
         if started_at.elapsed() > PORT_TIMEOUT {
             bail!("Port {} is taken by {}.", instance.port, describe_port_owner(instance));
         }
-        time::sleep(LOOK_AGAIN).await;
+        time::sleep(POLL_INTERVAL).await;
     }
     Ok(())
 }
 
 /// Describes the process that occupies an instance's port.
 pub(crate) fn describe_port_owner(instance: &Instance) -> String {
-    match instance.stranger() {
+    match instance.foreign_server() {
         Some(foreign) => foreign.to_string(),
         None if is_airplay_port(instance.port) => {
             "another program, on a Mac usually AirPlay Receiver (a switch in System Settings)"
@@ -200,8 +200,8 @@ async fn wait_until_ready(instance: &Instance, child: &mut Child) -> anyhow::Res
                 bail!("{}", instance.startup_error());
             }
         }
-        match instance.door().knock() {
-            Greeting::Ready(reported) => {
+        match instance.login().probe() {
+            Readiness::Ready(reported) => {
                 // Our own process must be the one that answers.
                 let pid =
                     instance.pid().filter(|pid| reported.is_none_or(|reported| reported == *pid));
@@ -210,17 +210,17 @@ async fn wait_until_ready(instance: &Instance, child: &mut Child) -> anyhow::Res
                     return Ok(pid);
                 }
             }
-            Greeting::Loads => {
+            Readiness::Loading => {
                 started_at = Instant::now();
                 if !std::mem::replace(&mut is_reported, true) {
-                    say(&format!("{}: is reading its data", instance.port));
+                    print_line(&format!("{}: is reading its data", instance.port));
                 }
             }
-            Greeting::Silence => {}
+            Readiness::NoAnswer => {}
         }
         if started_at.elapsed() > START_TIMEOUT {
             bail!("It does not answer: {}", instance.startup_error());
         }
-        time::sleep(LOOK_AGAIN).await;
+        time::sleep(POLL_INTERVAL).await;
     }
 }

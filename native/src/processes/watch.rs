@@ -68,7 +68,7 @@ pub(crate) fn watch(legend: &str, mut poll: impl FnMut() -> (String, Vec<String>
             let history: String = changes.iter().map(String::as_str).collect();
             // Overwrite from the top left corner, and clear everything below.
             let text = format!("{table}\n{history}\n{legend}{}", footer());
-            let text = crate::terminal::escaped(&text).replace('\n', "\x1b[K\n");
+            let text = crate::terminal::escape_controls(&text).replace('\n', "\x1b[K\n");
             crate::terminal::print_raw(&format!("\x1b[H{text}\x1b[J"));
         } else if is_first {
             print(&table);

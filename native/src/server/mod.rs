@@ -46,14 +46,14 @@ use self::{
 pub(crate) use self::{
     disk::rewrite as replace_file,
     options::{
-        foreign::{our_name, valkey_name},
+        foreign::{redis_name, valkey_name},
         text::decode as decode_text,
     },
 };
 
 use crate::{
     platform::{self, signal::ShutdownSignals},
-    terminal::{complain, say},
+    terminal::{print_error, print_line},
 };
 
 /// The flag that makes a server a sentinel.
@@ -113,7 +113,7 @@ pub(crate) fn run(args: &[String]) -> ExitCode {
             _ => None,
         };
         if let Some(text) = text {
-            say(&text);
+            print_line(&text);
             return ExitCode::SUCCESS;
         }
     }
@@ -129,11 +129,11 @@ pub(crate) fn run(args: &[String]) -> ExitCode {
     let options = match parsed.and_then(validate) {
         Ok(options) => options,
         Err(error) if is_sentinel => {
-            complain(&format!("{error:#}"));
+            print_error(&format!("{error:#}"));
             return ExitCode::FAILURE;
         }
         Err(error) => {
-            complain(&format!("*** Slotscope cannot start: {error:#}"));
+            print_error(&format!("*** Slotscope cannot start: {error:#}"));
             return ExitCode::FAILURE;
         }
     };
@@ -143,7 +143,7 @@ pub(crate) fn run(args: &[String]) -> ExitCode {
         return match daemon::start_background(options.piped.as_deref()) {
             Ok(()) => ExitCode::SUCCESS,
             Err(error) => {
-                complain(&format!("*** Slotscope cannot go on in the background: {error}"));
+                print_error(&format!("*** Slotscope cannot go on in the background: {error}"));
                 ExitCode::FAILURE
             }
         };

@@ -2,13 +2,13 @@
 //! not to pause.
 
 use slotscope_tests::{
-    moving::{self, PATIENCE, await_state, id, key, node, order},
     paths,
     process::wait_for,
     server::{
         Server,
         ServerKind::{self, Slotscope, Valkey},
     },
+    slot_migration::{self, TIMEOUT, await_state, id, key, node, start_migration},
 };
 use tempfile::TempDir;
 
@@ -16,29 +16,29 @@ use super::{ask, assert_whole, pair};
 
 /// Begins to move a hundred keys, and waits until all of them are at the target.
 fn half_way(source: &Server, target: &Server) {
-    moving::fill(source.port, 0..=9, 10);
+    slot_migration::fill(source.port, 0..=9, 10);
     assert_eq!(ask(source, "DEBUG SLOTMIGRATION PREVENT-PAUSE 1"), "+OK");
-    assert_eq!(order(source, &id(target), &(0..=9)), "+OK");
+    assert_eq!(start_migration(source, &id(target), &(0..=9)), "+OK");
     await_state(source, "waiting-to-pause");
 }
 
 fn replica(make: ServerKind, of: &Server, folder: &TempDir) -> Server {
     let (replica, master) = (node(make, folder.path(), &[]), id(of));
-    moving::meet(&replica, of);
-    wait_for("it follows", PATIENCE, || {
+    slot_migration::meet(&replica, of);
+    wait_for("it follows", TIMEOUT, || {
         (ask(&replica, &format!("CLUSTER REPLICATE {master}")) == "+OK").then_some(())
     });
-    wait_for("it is in step", PATIENCE, || {
+    wait_for("it is in step", TIMEOUT, || {
         (replica.info("master_link_status")? == "up").then_some(())
     });
     // Valkey follows an import only if it knows who owns the slots.
-    moving::await_known(&[&replica]);
+    slot_migration::await_known(&[&replica]);
     replica
 }
 
 /// Waits until a server holds so many keys of slot 3, and shows so many keys in all.
 fn await_keys(server: &Server, held: u32, shown: u32) {
-    wait_for(&format!("{:?} holds {held} and shows {shown}", server.make), PATIENCE, || {
+    wait_for(&format!("{:?} holds {held} and shows {shown}", server.kind), TIMEOUT, || {
         let have = (ask(server, "CLUSTER COUNTKEYSINSLOT 3"), ask(server, "DBSIZE"));
         (have == (format!(":{held}"), format!(":{shown}"))).then_some(())
     });
@@ -50,12 +50,12 @@ fn replicas_hide_the_keys_until_the_end(target: ServerKind, copies: ServerKind) 
     let early = replica(copies, &target, &folder);
     half_way(&source, &target);
     // Valkey cannot read our note in a snapshot, and during an import sends none to a replica as old as 7.0.
-    let late = (copies == target.make).then(|| replica(copies, &target, &folder));
+    let late = (copies == target.kind).then(|| replica(copies, &target, &folder));
     let all = || [&target, &early].into_iter().chain(&late);
     for server in all() {
         await_keys(server, 10, 0);
         let looks = ["KEYS *", "RANDOMKEY", "SCAN 0 COUNT 1000"].map(|line| ask(server, line));
-        assert_eq!(looks, ["*0", "nil", "*2\n0\n*0"], "{:?}", server.make);
+        assert_eq!(looks, ["*0", "nil", "*2\n0\n*0"], "{:?}", server.kind);
     }
     assert!(ask(&target, &format!("GET {}", key(3, 0))).starts_with("-MOVED"));
     assert_eq!(ask(&target, "CLUSTER SETSLOT 100 STABLE"), "-ERR Slot import in progress.");
@@ -68,7 +68,7 @@ fn replicas_hide_the_keys_until_the_end(target: ServerKind, copies: ServerKind) 
     assert_eq!(ask(&source, "DEBUG SLOTMIGRATION PREVENT-PAUSE 0"), "+OK");
     all().for_each(|server| await_keys(server, 10, 100));
     await_state(&source, "success");
-    moving::at_once(&target, &source, &(0..=9));
+    slot_migration::migrate_atomically(&target, &source, &(0..=9));
     all().for_each(|server| await_keys(server, 0, 0));
 }
 
@@ -142,11 +142,11 @@ fn a_restart_drops_half_an_import_and_keeps_a_whole_one() {
         let (source, mut target, _folder) = pair([Valkey, Slotscope], directives);
         let restart = |target: &mut Server| {
             assert!(ask(target, saves).starts_with('+'));
-            wait_for("it is written", PATIENCE, || {
+            wait_for("it is written", TIMEOUT, || {
                 (target.info("aof_rewrite_in_progress")? == "0").then_some(())
             });
             target.restart();
-            wait_for("it has loaded", PATIENCE, || (target.info("loading")? == "0").then_some(()));
+            wait_for("it has loaded", TIMEOUT, || (target.info("loading")? == "0").then_some(()));
         };
         half_way(&source, &target);
         restart(&mut target);
@@ -154,7 +154,7 @@ fn a_restart_drops_half_an_import_and_keeps_a_whole_one() {
         await_keys(&target, 0, 0);
         await_state(&source, "failed");
         assert_eq!(ask(&source, "DEBUG SLOTMIGRATION PREVENT-PAUSE 0"), "+OK");
-        moving::at_once(&source, &target, &(0..=9));
+        slot_migration::migrate_atomically(&source, &target, &(0..=9));
         restart(&mut target);
         await_keys(&target, 10, 100);
         assert_whole(&source);

@@ -9,13 +9,13 @@ use std::{
 };
 
 use slotscope_tests::{
-    moving::{self, PATIENCE, Writer, await_state, id, key, node, order},
     ports,
     process::wait_for,
     server::{
         Server,
         ServerKind::{self, Redis, Redis8, Slotscope, Valkey},
     },
+    slot_migration::{self, TIMEOUT, Writer, await_state, id, key, node, start_migration},
     wire::Wire,
 };
 use tempfile::TempDir;
@@ -45,7 +45,7 @@ fn proxied_cluster(server_kinds: [ServerKind; 2]) -> ProxiedCluster {
     let source = start(server_kinds[0], &[]);
     let target = start(server_kinds[1], &["--cluster-announce-port", &port.to_string()]);
     let third = start(Slotscope, &[]);
-    moving::join(&[&target, &source, &third]);
+    slot_migration::join(&[&target, &source, &third]);
     // The target has greeted the others, so its announced port is known from the start.
     ProxiedCluster { source, target, proxy, _third: third, _folder: folder }
 }
@@ -87,7 +87,7 @@ fn a_late_go_ahead_loses_no_write(server_kinds: [ServerKind; 2]) {
     let gate = relay(proxy, target.port);
     let held = gate.lock();
     let writer = Writer::start(source.port, SLOTS, "counter");
-    assert_eq!(order(source, &id(target), &SLOTS), "+OK");
+    assert_eq!(start_migration(source, &id(target), &SLOTS), "+OK");
     await_state(source, "failover-granted");
     // Other slots are served again when the pause is over.
     assert_eq!(ask(source, &format!("SET {} 1", key(16_100, "other"))), "+OK");
@@ -120,7 +120,7 @@ fn the_source_keeps_the_slots_of_a_target_that_dies_after_the_go_ahead() {
     let writer = Writer::start(source.port, SLOTS, "counter");
     // The dead master's own slots are not what this is about.
     assert_eq!(ask(source, "CONFIG SET cluster-require-full-coverage no"), "+OK");
-    assert_eq!(order(source, &id(target), &SLOTS), "+OK");
+    assert_eq!(start_migration(source, &id(target), &SLOTS), "+OK");
     await_state(source, "failover-granted");
     assert!(ask(source, "CLUSTER CANCELSLOTMIGRATIONS").starts_with("-ERR Too late"));
     target.kill();
@@ -145,24 +145,24 @@ fn a_target_that_lies_ends_the_job_and_gets_no_slots() {
         (format!("+OK\r\n{}", "x".repeat(100_000)), "Unexpected"),
         ("+OK\r\n-OOM no room\r\n".into(), "OOM no room"),
     ] {
-        assert_eq!(order(source, &id(target), &SLOTS), "+OK");
+        assert_eq!(start_migration(source, &id(target), &SLOTS), "+OK");
         assert_eq!(
-            order(source, &id(target), &(16_009..=16_010)),
+            start_migration(source, &id(target), &(16_009..=16_010)),
             "-ERR I am already migrating slot 16009."
         );
         let (mut stream, _) = proxy.accept().unwrap();
-        assert!(Wire::of(stream.try_clone().unwrap()).answer().unwrap().contains("ESTABLISH"));
+        assert!(Wire::new(stream.try_clone().unwrap()).read_reply().unwrap().contains("ESTABLISH"));
         stream.write_all(lie.as_bytes()).unwrap();
         let output = await_state(source, "failed");
         assert!(output.contains(message), "{output}");
     }
     // A target that asks for the pause and then goes silent blocks writes until the pause ends.
-    assert_eq!(order(source, &id(target), &SLOTS), "+OK");
+    assert_eq!(start_migration(source, &id(target), &SLOTS), "+OK");
     let (mut stream, _) = proxy.accept().unwrap();
-    let mut wire = Wire::of(stream.try_clone().unwrap());
-    wire.answer().unwrap();
+    let mut wire = Wire::new(stream.try_clone().unwrap());
+    wire.read_reply().unwrap();
     stream.write_all(b"+OK\r\n").unwrap();
-    while !wire.answer().unwrap().ends_with("SNAPSHOT-EOF") {}
+    while !wire.read_reply().unwrap().ends_with("SNAPSHOT-EOF") {}
     stream.write_all(word("REQUEST-PAUSE").as_bytes()).unwrap();
     assert!(await_state(source, "failed").starts_with("Timed out"));
     writer.await_writes(10);
@@ -175,9 +175,9 @@ fn the_source_waits_for_a_target_that_claims_the_slots_one_by_one() {
     let folder = TempDir::new().unwrap();
     let source = node(Slotscope, folder.path(), &[]);
     let target = node(Slotscope, folder.path(), &["--slotscope-break", "no-move-one-claim"]);
-    moving::join(&[&source, &target]);
+    slot_migration::join(&[&source, &target]);
     let writer = Writer::start(source.port, 0..=99, "counter");
-    moving::at_once(&source, &target, &(0..=99));
+    slot_migration::migrate_atomically(&source, &target, &(0..=99));
     writer.await_writes(100);
     writer.stop().assert_kept(target.port, &["MOVED"]);
 }
@@ -210,9 +210,9 @@ fn a_forged_source_can_write_nothing_but_the_slots_it_offers() {
             "CLUSTER SYNCSLOTS ESTABLISH SOURCE {} NAME {n:040} SLOTSRANGE 5 5",
             id(&owner)
         );
-        assert_eq!(wire.ask(&begin.split(' ').collect::<Vec<_>>()), "+OK");
+        assert_eq!(wire.query(&begin.split(' ').collect::<Vec<_>>()), "+OK");
         for line in ["CLUSTER SYNCSLOTS ACK", &format!("SET {arriving} 1"), forged] {
-            wire.say(&line.split(' ').collect::<Vec<_>>());
+            wire.queue(&line.split(' ').collect::<Vec<_>>());
         }
         wire.send().unwrap();
         await_state(&target, "failed");
@@ -226,10 +226,10 @@ fn a_forged_source_can_write_nothing_but_the_slots_it_offers() {
 fn a_full_target_ends_the_job_and_the_source_keeps_everything() {
     for server_kinds in [[Slotscope, Valkey], [Valkey, Slotscope]] {
         let (source, target, _folder) = pair(server_kinds, &[]);
-        moving::fill(source.port, 0..=99, 400);
+        slot_migration::fill(source.port, 0..=99, 400);
         let used: u64 = target.info("used_memory").unwrap().parse().unwrap();
         assert_eq!(ask(&target, &format!("CONFIG SET maxmemory {}", used + 1_000_000)), "+OK");
-        assert_eq!(order(&source, &id(&target), &(0..=99)), "+OK");
+        assert_eq!(start_migration(&source, &id(&target), &(0..=99)), "+OK");
         await_state(&source, "failed");
         assert!(await_state(&target, "failed").contains("OOM"), "{server_kinds:?}");
         assert_eq!(
@@ -249,19 +249,19 @@ fn every_version_lets_all_clients_wait_for_migrate() {
         for (make, directives) in [(make, &[][..]), (Slotscope, &["--slotscope-like", like])] {
             let server = Server::start(make, ports::free(), folder.path(), directives);
             let (mut mover, mut other) = (Wire::open(server.port), Wire::open(server.port));
-            assert_eq!(other.ask(&["SET", "big", "1"]), "+OK");
-            mover.say(&["MIGRATE", "127.0.0.1", &port, "big", "0", "60000"]);
+            assert_eq!(other.query(&["SET", "big", "1"]), "+OK");
+            mover.queue(&["MIGRATE", "127.0.0.1", &port, "big", "0", "60000"]);
             mover.send().unwrap();
             let (mut stream, _) = silent.accept().unwrap();
-            other.say(&["DBSIZE"]);
+            other.queue(&["DBSIZE"]);
             other.send().unwrap();
-            let mut wire = Wire::of(stream.try_clone().unwrap());
-            wait_for("the key comes", PATIENCE, || {
-                wire.answer().unwrap().contains("RESTORE").then_some(())
+            let mut wire = Wire::new(stream.try_clone().unwrap());
+            wait_for("the key comes", TIMEOUT, || {
+                wire.read_reply().unwrap().contains("RESTORE").then_some(())
             });
             stream.write_all(b"+OK\r\n+OK\r\n").unwrap();
             assert_eq!(
-                other.answer().unwrap(),
+                other.read_reply().unwrap(),
                 ":0",
                 "{make:?} as {like} answered before the key had left"
             );

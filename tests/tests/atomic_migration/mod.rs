@@ -10,13 +10,15 @@ mod faults;
 use std::process::Command;
 
 use slotscope_tests::{
-    moving::{self, PATIENCE, Writer, at_once, await_state, id, job, key, node, order},
     paths,
     process::wait_for,
     server::{
         Server,
         ServerKind::{self, Redis, Redis8, Slotscope, Valkey},
         redis_cli,
+    },
+    slot_migration::{
+        self, TIMEOUT, Writer, await_state, id, job, key, migrate_atomically, node, start_migration,
     },
     wire::Wire,
 };
@@ -26,16 +28,16 @@ use tempfile::TempDir;
 fn pair(server_kinds: [ServerKind; 2], directives: &[&str]) -> (Server, Server, TempDir) {
     let folder = TempDir::new().unwrap();
     let [one, other] = server_kinds.map(|make| node(make, folder.path(), directives));
-    moving::join(&[&one, &other]);
+    slot_migration::join(&[&one, &other]);
     (one, other, folder)
 }
 
 fn ask(server: &Server, line: &str) -> String {
-    Wire::open(server.port).ask(&line.split(' ').collect::<Vec<_>>())
+    Wire::open(server.port).query(&line.split(' ').collect::<Vec<_>>())
 }
 
 fn assert_whole(server: &Server) {
-    wait_for("--cluster check finds nothing", PATIENCE, || {
+    wait_for("--cluster check finds nothing", TIMEOUT, || {
         let output = redis_cli(&["--cluster", "check", &format!("127.0.0.1:{}", server.port)]);
         let is_fine =
             output.contains("All 16384 slots covered") && output.contains("All nodes agree");
@@ -47,19 +49,19 @@ fn assert_whole(server: &Server) {
 fn a_thousand_slots_go_to_valkey_and_back_twenty_times_under_a_writer() {
     let (ours, valkey, _folder) = pair([Slotscope, Valkey], &[]);
     let slots = 0..=999;
-    moving::fill(ours.port, slots.clone(), 100);
+    slot_migration::fill(ours.port, slots.clone(), 100);
     let writer = Writer::start(ours.port, slots.clone(), "counter");
     writer.await_writes(1000);
     for _ in 0..20 {
         for (from, to) in [(&ours, &valkey), (&valkey, &ours)] {
-            at_once(from, to, &slots);
+            migrate_atomically(from, to, &slots);
             assert_eq!((ask(from, "DBSIZE"), ask(to, "DBSIZE")), (":0".into(), ":101000".into()));
             writer.await_writes(2);
         }
     }
     let seen = writer.stop();
     seen.assert_kept(ours.port, &["MOVED"]);
-    assert_eq!(seen.refusals["MOVED"], 40, "one for each move");
+    assert_eq!(seen.errors["MOVED"], 40, "one for each move");
     assert_whole(&ours);
 }
 
@@ -71,19 +73,19 @@ fn every_type_arrives_whole_with_its_expiry() {
     for (slot, size) in [(1, 3), (2, 1000)] {
         for n in 0..size {
             let (n, text) = (format!("{n}"), format!("{n}.5e-3 ").repeat(30));
-            wire.ask(&["APPEND", &key(slot, "text"), &text]);
-            wire.ask(&["RPUSH", &key(slot, "list"), &text]);
-            wire.ask(&["HSET", &key(slot, "hash"), &n, &text]);
-            wire.ask(&["SADD", &key(slot, "set"), &n]);
-            wire.ask(&["ZADD", &key(slot, "zset"), &format!("{n}.25"), &n]);
+            wire.query(&["APPEND", &key(slot, "text"), &text]);
+            wire.query(&["RPUSH", &key(slot, "list"), &text]);
+            wire.query(&["HSET", &key(slot, "hash"), &n, &text]);
+            wire.query(&["SADD", &key(slot, "set"), &n]);
+            wire.query(&["ZADD", &key(slot, "zset"), &format!("{n}.25"), &n]);
         }
-        assert_eq!(wire.ask(&["PEXPIREAT", &key(slot, "hash"), "4000000000123"]), ":1");
+        assert_eq!(wire.query(&["PEXPIREAT", &key(slot, "hash"), "4000000000123"]), ":1");
     }
-    wire.ask(&["SET", &key(1, "empty"), ""]);
+    wire.query(&["SET", &key(1, "empty"), ""]);
     let digest = ask(&ours, "DEBUG DIGEST");
     for (from, to) in [(&ours, &valkey), (&valkey, &ours)] {
-        at_once(from, to, &(0..=5));
-        assert_eq!(ask(to, "DEBUG DIGEST"), digest, "{:?}", to.make);
+        migrate_atomically(from, to, &(0..=5));
+        assert_eq!(ask(to, "DEBUG DIGEST"), digest, "{:?}", to.kind);
         assert_eq!(ask(to, &format!("PEXPIRETIME {}", key(2, "hash"))), ":4000000000123");
     }
 }
@@ -95,7 +97,7 @@ fn bad_requests_get_the_errors_of_valkey() {
         [Slotscope, Valkey, Slotscope].map(|make| node(make, folder.path(), &[]));
     let answers =
         [(&ours, &other), (&valkey, &node(Valkey, folder.path(), &[]))].map(|(one, other)| {
-            moving::join(&[one, other]);
+            slot_migration::join(&[one, other]);
             let nobody = "f".repeat(40);
             [
                 "MIGRATESLOTS SLOTSRANGE 1 2".to_owned(),
@@ -138,8 +140,8 @@ fn only_valkey_knows_migrateslots() {
 #[test]
 fn a_target_of_another_kind_ends_the_job_and_nothing_changes() {
     let (ours, redis, _folder) = pair([Slotscope, Redis], &[]);
-    moving::fill(ours.port, 0..=9, 10);
-    assert_eq!(order(&ours, &id(&redis), &(0..=9)), "+OK");
+    slot_migration::fill(ours.port, 0..=9, 10);
+    assert_eq!(start_migration(&ours, &id(&redis), &(0..=9)), "+OK");
     assert!(await_state(&ours, "failed").contains("unknown subcommand 'SYNCSLOTS'"));
     let (output, is_good) = reshard(&ours, &redis);
     assert!(!is_good && output.contains("Both masters must be Valkey 9"), "{output}");
@@ -152,13 +154,13 @@ fn a_password_is_given_and_a_missing_one_is_named() {
     let (ours, valkey, _folder) = pair([Slotscope, Valkey], &[]);
     let (name, slots) = (id(&valkey), 0..=9);
     assert_eq!(ask(&valkey, "CONFIG SET requirepass secret"), "+OK");
-    assert_eq!(order(&ours, &name, &slots), "+OK");
+    assert_eq!(start_migration(&ours, &name, &slots), "+OK");
     await_state(&ours, "failed");
     for (password, state, message) in
         [("wrong", "failed", "Failed to AUTH"), ("secret", "success", "")]
     {
         assert_eq!(ask(&ours, &format!("CONFIG SET masterauth {password}")), "+OK");
-        assert_eq!(order(&ours, &name, &slots), "+OK");
+        assert_eq!(start_migration(&ours, &name, &slots), "+OK");
         assert!(await_state(&ours, state).starts_with(message));
     }
 }
@@ -179,7 +181,7 @@ fn reshard(from: &Server, to: &Server) -> (String, bool) {
 #[test]
 fn both_command_line_tools_reshard_and_rebalance_at_once() {
     let (ours, valkey, _folder) = pair([Slotscope, Valkey], &[]);
-    moving::fill(ours.port, 0..=29, 10);
+    slot_migration::fill(ours.port, 0..=29, 10);
     let (output, is_good) = reshard(&ours, &valkey);
     assert!(is_good && output.contains("Moving slot range 0-19 from 127.0.0.1"), "{output}");
     assert_eq!(ask(&valkey, "DBSIZE"), ":200");

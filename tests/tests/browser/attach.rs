@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use slotscope_tests::{
     attach::Attached,
-    browser::{self, DESK, Page, id, with},
+    browser::{self, DESKTOP, Page, id, with},
     cluster::{Cluster, nodes},
     ports,
     server::ServerKind,
@@ -13,22 +13,22 @@ use slotscope_tests::{
 
 use super::{Lab, open};
 
-const STORY: Duration = Duration::from_secs(30);
+const FAILOVER_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// Waits until the stage matches the roles, slots and epochs that a running node reports.
-async fn shows(page: &Page, cluster: &mut Cluster) {
+async fn wait_for_matching_stage(page: &Page, cluster: &mut Cluster) {
     let observer = cluster.running().next().unwrap();
     for line in nodes(observer) {
         let port = line.port.to_string();
-        let role = match (line.is("master"), line.slots.is_empty()) {
+        let role = match (line.has_flag("master"), line.slots.is_empty()) {
             (true, false) => "master",
             (true, true) => "empty",
             (false, _) => "replica",
         };
-        let up = if line.is("fail") { "false" } else { "true" };
+        let up = if line.has_flag("fail") { "false" } else { "true" };
         let node = [("data-node", port.as_str()), ("data-role", role), ("data-up", up)];
-        page.await_within(&with("node", &node), STORY).await;
-        for slots in line.slots.iter().filter(|_| !line.is("fail")) {
+        page.wait_for_within(&with("node", &node), FAILOVER_TIMEOUT).await;
+        for slots in line.slots.iter().filter(|_| !line.has_flag("fail")) {
             let (from, to) = slots.split_once('-').unwrap();
             let epoch = line.epoch.to_string();
             let segment = [
@@ -37,7 +37,7 @@ async fn shows(page: &Page, cluster: &mut Cluster) {
                 ("data-owner", port.as_str()),
                 ("data-epoch", epoch.as_str()),
             ];
-            page.await_within(&with("segment", &segment), STORY).await;
+            page.wait_for_within(&with("segment", &segment), FAILOVER_TIMEOUT).await;
         }
     }
 }
@@ -47,45 +47,51 @@ fn a_live_cluster_is_followed_through_a_failover() {
     let (mut cluster, _) = Cluster::create(ServerKind::Redis, 1000);
     let victim = cluster.servers[0].port;
     let port = ports::free();
-    let mut attached = Attached::with(cluster.servers[1].port, port, &[]);
+    let mut attached = Attached::start_with(cluster.servers[1].port, port, &[]);
     let (observer, name) = (cluster.servers[1].port, victim.to_string());
     let url = format!("http://127.0.0.1:{port}/?lang=en&motion=reduced#/attach");
-    browser::drive("attach", &DESK, |page| async move {
+    browser::drive("attach", &DESKTOP, |page| async move {
         let event = |what: &str| with("live-news", &[("data-what", what), ("data-node", &name)]);
         open(&page, &url, "en").await;
-        page.await_there(&with("attach", &[("data-state", "here")])).await;
-        shows(&page, &mut cluster).await;
-        page.await_within(&with("cluster-state", &[("data-state", "up")]), STORY).await;
-        page.keep_picture("attach-whole").await;
+        page.wait_for(&with("attach", &[("data-state", "here")])).await;
+        wait_for_matching_stage(&page, &mut cluster).await;
+        page.wait_for_within(&with("cluster-state", &[("data-state", "up")]), FAILOVER_TIMEOUT)
+            .await;
+        page.save_screenshot("attach-whole").await;
 
-        cluster.at(victim).kill();
-        page.await_within(&event("silent"), STORY).await;
-        page.await_within(&event("failed"), STORY).await;
-        page.await_within(&with("live-news", &[("data-what", "took")]), STORY).await;
-        shows(&page, &mut cluster).await;
-        page.await_within(&with("cluster-state", &[("data-state", "degraded")]), STORY).await;
-        page.keep_picture("attach-failover").await;
+        cluster.server(victim).kill();
+        page.wait_for_within(&event("silent"), FAILOVER_TIMEOUT).await;
+        page.wait_for_within(&event("failed"), FAILOVER_TIMEOUT).await;
+        page.wait_for_within(&with("live-news", &[("data-what", "took")]), FAILOVER_TIMEOUT).await;
+        wait_for_matching_stage(&page, &mut cluster).await;
+        page.wait_for_within(
+            &with("cluster-state", &[("data-state", "degraded")]),
+            FAILOVER_TIMEOUT,
+        )
+        .await;
+        page.save_screenshot("attach-failover").await;
         // The card shows the dead node's last reply, marked as stale.
         page.click(&with("node", &[("data-node", &name)])).await;
-        page.await_there(&with("live-card", &[("data-answers", "false")])).await;
-        page.keep_picture("attach-card").await;
+        page.wait_for(&with("live-card", &[("data-answers", "false")])).await;
+        page.save_screenshot("attach-card").await;
 
-        cluster.at(victim).restart();
-        page.await_within(&with("live-card", &[("data-answers", "true")]), STORY).await;
-        shows(&page, &mut cluster).await;
+        cluster.server(victim).restart();
+        page.wait_for_within(&with("live-card", &[("data-answers", "true")]), FAILOVER_TIMEOUT)
+            .await;
+        wait_for_matching_stage(&page, &mut cluster).await;
         page.key("Escape").await;
-        page.await_there(&event("follows")).await;
+        page.wait_for(&event("follows")).await;
 
         // When the attach process exits, the page keeps the last state and marks it as stale.
         attached.process.kill();
-        page.await_there(&with("attach", &[("data-state", "lost")])).await;
-        page.keep_picture("attach-lost").await;
-        let _attached = Attached::with(observer, port, &[]);
-        page.await_there(&with("attach", &[("data-state", "here")])).await;
+        page.wait_for(&with("attach", &[("data-state", "lost")])).await;
+        page.save_screenshot("attach-lost").await;
+        let _attached = Attached::start_with(observer, port, &[]);
+        page.wait_for(&with("attach", &[("data-state", "here")])).await;
         // Copy the cluster into the lab.
         page.click(&id("attach-copy")).await;
-        page.await_there(&with("app", &[("data-route", "lab"), ("data-covered", "16384")])).await;
-        page.await_there(&with("node", &[("data-node", &name), ("data-role", "replica")])).await;
+        page.wait_for(&with("app", &[("data-route", "lab"), ("data-covered", "16384")])).await;
+        page.wait_for(&with("node", &[("data-node", &name), ("data-role", "replica")])).await;
     });
 }
 
@@ -93,9 +99,9 @@ fn a_live_cluster_is_followed_through_a_failover() {
 fn shows_the_attach_command_without_a_cluster() {
     let lab = Lab::start();
     let url = lab.url("zh", "attach");
-    browser::drive("attach-none", &DESK, |page| async move {
+    browser::drive("attach-none", &DESKTOP, |page| async move {
         open(&page, &url, "zh").await;
-        page.await_there(&id("attach-command")).await;
-        page.keep_picture("attach-none").await;
+        page.wait_for(&id("attach-command")).await;
+        page.save_screenshot("attach-none").await;
     });
 }

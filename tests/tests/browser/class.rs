@@ -8,7 +8,7 @@ use std::{
 
 use serde_json::json;
 use slotscope_tests::{
-    browser::{self, DESK, PHONE, Page, id},
+    browser::{self, DESKTOP, PHONE, Page, id},
     class::{Class, ClassClient},
 };
 
@@ -49,13 +49,13 @@ async fn await_screen(page: &Page, screen: &str, phase: &str) {
 }
 
 async fn await_state(page: &Page, state: &str) {
-    page.await_within(&format!("[data-testid='class-student'][data-state='{state}']"), TIMEOUT)
+    page.wait_for_within(&format!("[data-testid='class-student'][data-state='{state}']"), TIMEOUT)
         .await;
 }
 
 /// A student joins, is led, guesses 7006, reloads, comes back to the class, and is set free.
 fn run_student(n: u8, port: u16, code: &str, done_sender: Sender<()>) {
-    let window = if n == 0 { PHONE } else { DESK };
+    let window = if n == 0 { PHONE } else { DESKTOP };
     let url = format!("http://127.0.0.1:{port}/class/?lang=en#{code}");
     browser::drive(&format!("student-{n}"), &window, |page| async move {
         page.goto(&url).await;
@@ -122,7 +122,7 @@ fn a_class_sees_a_failover_together() {
             thread::spawn(move || run_student(n, port, &code, done_sender))
         })
         .collect();
-    browser::drive("teacher", &DESK, |page| async move {
+    browser::drive("teacher", &DESKTOP, |page| async move {
         page.goto(&format!("http://127.0.0.1:{port}/class/teach.html?lang=en#{key}")).await;
         let clients = join_api_students(&class).await;
         let teacher = class.teacher();
@@ -169,7 +169,7 @@ fn a_class_sees_a_failover_together() {
 fn a_run_is_handed_in() {
     let class = Class::start();
     let base_url = format!("http://127.0.0.1:{}", class.port);
-    browser::drive("hand-in", &DESK, |page| async move {
+    browser::drive("hand-in", &DESKTOP, |page| async move {
         let teacher = class.teacher();
         let lab = json!({ "led": true, "place": "#/lab" });
         assert_eq!(teacher.request("lead", Some(lab)).await.0, 200);
@@ -181,13 +181,13 @@ fn a_run_is_handed_in() {
         let node = "[data-testid='node'][data-node='7002']";
         click_in_frame(&page, &id("action-kill")).await;
         click_in_frame(&page, node).await;
-        page.await_within("[data-testid='class-hand-in']:not([hidden])", TIMEOUT).await;
+        page.wait_for_within("[data-testid='class-hand-in']:not([hidden])", TIMEOUT).await;
         page.click(&id("class-hand-in")).await;
         let reply = teacher.poll_until("class", |reply| reply["runs"][0]["name"] == "Ada").await;
         assert_eq!(frame_attribute(&page, "notice", "data-kind").await, None);
         let run = reply["runs"][0]["run"].as_str().unwrap();
         page.goto(&format!("{base_url}/index.html?lang=en{run}")).await;
-        page.await_within(&format!("{node}[data-up='false']"), TIMEOUT).await;
+        page.wait_for_within(&format!("{node}[data-up='false']"), TIMEOUT).await;
     });
 }
 
@@ -196,7 +196,7 @@ fn a_run_is_handed_in() {
 fn the_speaker_leads_a_lesson_from_the_notes() {
     let class = Class::start();
     let url = format!("http://127.0.0.1:{}/class/teach.html?lang=en#{}", class.port, class.key);
-    browser::drive("speaker", &DESK, |page| async move {
+    browser::drive("speaker", &DESKTOP, |page| async move {
         page.goto(&url).await;
         await_text(&page, &id("class-letters"), &class.code).await;
         page.run("window.speaker = open(`notes.html${location.search}${location.hash}`, '', 'width=720,height=900');", vec![]).await;

@@ -8,7 +8,7 @@ use std::{
 
 use serde_json::json;
 use slotscope_tests::{
-    browser::{self, DESK, PHONE, Page, id, with},
+    browser::{self, DESKTOP, PHONE, Page, id, with},
     class::Class,
 };
 
@@ -111,7 +111,7 @@ fn a_class_gets_through_a_drill_together_and_alone() {
         let (url, done_sender) = (url.clone(), done_sender.clone());
         thread::spawn(move || student(name, url, done_sender))
     });
-    browser::drive("on-call-speaker", &DESK, |page| async move {
+    browser::drive("on-call-speaker", &DESKTOP, |page| async move {
         page.goto(&format!("{base_url}/teach.html?lang=en#{}", class.key)).await;
         click(&page, "[data-minutes='15'] > summary", "On call").await;
         page.run("window.speaker = open(`notes.html${location.search}${location.hash}`, '', 'width=720,height=900');", vec![]).await;

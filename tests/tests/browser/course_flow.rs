@@ -2,7 +2,7 @@
 //! browser.
 
 use serde_json::json;
-use slotscope_tests::browser::{self, DESK, id, with};
+use slotscope_tests::browser::{self, DESKTOP, id, with};
 
 use super::{Lab, lab_actions::press, open};
 
@@ -11,45 +11,45 @@ fn a_task_is_typed_the_lab_is_visited_and_progress_is_transferred() {
     let lab = Lab::start();
     let routes = ["learn/05?at=turn", "learn/05?at=end", "learn"];
     let [task, end, map] = routes.map(|route| lab.url("en", route));
-    browser::drive_whole("onward", &DESK, |page| async move {
+    browser::drive_with_downloads("onward", &DESKTOP, |page| async move {
         open(&page, &task, "en").await;
         let line = "redis-cli --cluster reshard 127.0.0.1:7000 --cluster-slots 867 --cluster-yes \
                     --cluster-from $(redis-cli -p 7000 CLUSTER MYID) \
                     --cluster-to $(redis-cli -p 7002 CLUSTER MYID) | tail -1; sleep 3";
         page.enter(&id("terminal-line"), line).await;
-        page.await_there(&with("check", &[("data-met", "true")])).await;
+        page.wait_for(&with("check", &[("data-met", "true")])).await;
         assert!(page.text(&id("terminal")).await.unwrap().contains("Moving slot 866"));
 
         page.goto(&end).await;
         page.click(&with("lesson-door", &[("data-to", "lab")])).await;
-        page.await_there(&with("errand", &[("data-done", "false")])).await;
+        page.wait_for(&with("errand", &[("data-done", "false")])).await;
         page.click(&id("form-cancel")).await;
-        page.await_there(&id("group")).await;
+        page.wait_for(&id("group")).await;
         assert_eq!(page.count(&id("group")).await, 2);
         page.click(&id("all-tools")).await;
         press(&page, "settings", "set-timeout").await;
-        page.await_there(&with("form", &[("data-asks", "setting")])).await;
+        page.wait_for(&with("form", &[("data-asks", "setting")])).await;
         let form = page.text(&id("form")).await.unwrap();
         assert!(form.contains("cluster-node-timeout") && form.contains("15000"), "{form}");
         page.click(&format!("{} a", id("errand"))).await;
-        page.await_there(&with("lesson", &[("data-screen", "end")])).await;
+        page.wait_for(&with("lesson", &[("data-screen", "end")])).await;
 
         page.goto(&map).await;
         page.click(&id("luggage-file")).await;
-        let exported = String::from_utf8(page.saved("progress.slotscope").await).unwrap();
+        let exported = String::from_utf8(page.download("progress.slotscope").await).unwrap();
         // Reload first, so that the page does not save its progress again after the storage is
         // cleared.
         page.reload().await;
         page.run("localStorage.clear()", vec![]).await;
         page.reload().await;
         let new = with("map-lesson", &[("data-lesson", "05"), ("data-status", "new")]);
-        page.await_there(&new).await;
+        page.wait_for(&new).await;
         let import = "location.hash = '#/learn?progress=' + arguments[0]";
         page.run(import, vec![json!(exported[..exported.len() - 9])]).await;
-        page.await_there(&with("notice", &[("data-kind", "luggage-damaged")])).await;
+        page.wait_for(&with("notice", &[("data-kind", "luggage-damaged")])).await;
         page.run(import, vec![json!(exported)]).await;
-        page.await_there(&with("notice", &[("data-kind", "luggage-added")])).await;
+        page.wait_for(&with("notice", &[("data-kind", "luggage-added")])).await;
         let five = with("map-lesson", &[("data-lesson", "05")]);
-        page.await_there(&format!("{five}:not([data-status=new])")).await;
+        page.wait_for(&format!("{five}:not([data-status=new])")).await;
     });
 }

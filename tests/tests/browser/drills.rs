@@ -5,11 +5,11 @@
 use std::time::Duration;
 
 use serde_json::json;
-use slotscope_tests::browser::{self, DESK, PHONE, Page, id, with};
+use slotscope_tests::browser::{self, DESKTOP, PHONE, Page, id, with};
 
 use super::{
     Lab, is_han, open,
-    screens::{AUDIT, audit_source, look, strings},
+    screens::{AUDIT, audit_source, check_layout, strings},
 };
 
 /// Long enough for a page that was built without optimisation, on a busy machine.
@@ -33,7 +33,7 @@ const BREAK_NEXT_JOB: &str = "const post = Worker.prototype.postMessage;
     };";
 
 async fn await_face(page: &Page, face: &str) {
-    page.await_within(&format!("[data-face={face}][data-busy=false]"), PATIENCE).await;
+    page.wait_for_within(&format!("[data-face={face}][data-busy=false]"), PATIENCE).await;
 }
 
 async fn await_entries(page: &Page, count: usize) {
@@ -62,7 +62,7 @@ async fn go(page: &Page, fragment: &str) {
 
 /// Adds the layout and accessibility problems of this screen.
 async fn inspect(page: &Page, where_: &str, found: &mut Vec<String>) {
-    look(page, where_, found).await;
+    check_layout(page, where_, found).await;
     // The slider lies over both strips, and is transparent.
     found.retain(|what| !what.ends_with("by drill-time"));
     let findings = strings(&page.run_async(AUDIT, vec![]).await.unwrap());
@@ -73,7 +73,7 @@ async fn inspect(page: &Page, where_: &str, found: &mut Vec<String>) {
 fn a_trap_is_played_by_keyboard_alone_priced_sent_and_tried_again() {
     let (lab, audit) = (Lab::start(), audit_source());
     let url = lab.url("en", "learn");
-    browser::drive("drill-keys", &DESK, |page| async move {
+    browser::drive("drill-keys", &DESKTOP, |page| async move {
         let mut found = Vec::new();
         open(&page, &url, "en").await;
         page.run(&audit, vec![]).await;
@@ -98,7 +98,7 @@ fn a_trap_is_played_by_keyboard_alone_priced_sent_and_tried_again() {
         press(&page, &ENTER.to_string()).await;
         let priced = [("data-left", "0"), ("data-verdict", "lost"), ("data-busy", "false")];
         let priced = with("drill", &priced);
-        page.await_within(&priced, PATIENCE).await;
+        page.wait_for_within(&priced, PATIENCE).await;
         let harm = with("drill-price", &[("data-harm", "true")]);
         let price = page.text(&harm).await.unwrap();
         assert!(price.contains(FORCE) && price.contains("writes lost"), "{price}");
@@ -107,11 +107,11 @@ fn a_trap_is_played_by_keyboard_alone_priced_sent_and_tried_again() {
             "#/repairs/start-server"
         );
         let node = |role| with("node", &[("data-node", "7005"), ("data-role", role)]);
-        page.await_there(&node("replica")).await;
+        page.wait_for(&node("replica")).await;
         inspect(&page, "the debrief", &mut found).await;
         tab_to(&page, "drill-see").await;
         press(&page, &ENTER.to_string()).await;
-        page.await_within(&node("master"), PATIENCE).await;
+        page.wait_for_within(&node("master"), PATIENCE).await;
 
         // A headless browser's clipboard cannot be read, so the call is intercepted.
         let watch = "navigator.clipboard.writeText = async (text) => { window.copied = text; }";
@@ -122,7 +122,7 @@ fn a_trap_is_played_by_keyboard_alone_priced_sent_and_tried_again() {
         let link = link.as_str().unwrap();
         page.goto("about:blank").await;
         page.goto(link).await;
-        page.await_within(&priced, PATIENCE).await;
+        page.wait_for_within(&priced, PATIENCE).await;
         assert_eq!(page.text(&harm).await.unwrap(), price);
 
         tab_to(&page, "drill-again").await;
@@ -133,9 +133,9 @@ fn a_trap_is_played_by_keyboard_alone_priced_sent_and_tried_again() {
         page.reload().await;
         await_entries(&page, 3).await;
         page.run("history.back()", vec![]).await;
-        page.await_within(&priced, PATIENCE).await;
+        page.wait_for_within(&priced, PATIENCE).await;
         go(&page, "#/drills").await;
-        page.await_within(&format!("{cell}[data-verdict=lost]"), PATIENCE).await;
+        page.wait_for_within(&format!("{cell}[data-verdict=lost]"), PATIENCE).await;
         assert!(found.is_empty(), "{}", found.join("\n"));
     });
 }
@@ -160,15 +160,18 @@ fn a_drill_is_tapped_together_on_a_phone_in_chinese() {
         await_entries(&page, 2).await;
         inspect(&page, "the terminal", &mut found).await;
         page.click(&id("drill-stage")).await;
-        page.await_within(&with("node", &[("data-node", "7002"), ("data-up", "true")]), PATIENCE)
-            .await;
+        page.wait_for_within(
+            &with("node", &[("data-node", "7002"), ("data-up", "true")]),
+            PATIENCE,
+        )
+        .await;
         page.click(&id("drill-back")).await;
-        page.await_there(&id("drill-stage")).await;
+        page.wait_for(&id("drill-stage")).await;
         page.click(&id("drill-done")).await;
         // The busy indicator also shows while the stage is seeking.
         let at_rest =
             with("drill", &[("data-left", "0"), ("data-busy", "false")]) + ":not(.behind *)";
-        page.await_within(&at_rest, PATIENCE).await;
+        page.wait_for_within(&at_rest, PATIENCE).await;
         assert_eq!(page.text(&id("drill-verdict")).await.unwrap(), "一夜安稳");
         inspect(&page, "the debrief", &mut found).await;
         assert!(found.is_empty(), "{}", found.join("\n"));
@@ -179,11 +182,11 @@ fn a_drill_is_tapped_together_on_a_phone_in_chinese() {
 fn a_worker_that_fails_to_load_or_crashes_is_reported_and_replaced() {
     let lab = Lab::start();
     let url = lab.url("en", "learn");
-    browser::drive("drill-failure", &DESK, |page| async move {
+    browser::drive("drill-failure", &DESKTOP, |page| async move {
         open(&page, &url, "en").await;
         page.run(BREAK_NEXT_LOAD, vec![]).await;
         go(&page, "#/drills/08").await;
-        page.await_within(&id("drill-failure"), PATIENCE).await;
+        page.wait_for_within(&id("drill-failure"), PATIENCE).await;
         page.click(&format!("{} button", id("drill-failure"))).await;
         await_face(&page, "incident").await;
         page.enter(&id("drill-line"), "app").await;
@@ -191,7 +194,7 @@ fn a_worker_that_fails_to_load_or_crashes_is_reported_and_replaced() {
 
         page.run(BREAK_NEXT_JOB, vec![]).await;
         page.enter(&id("drill-line"), "map").await;
-        page.await_within(&id("drill-failure"), PATIENCE).await;
+        page.wait_for_within(&id("drill-failure"), PATIENCE).await;
         page.enter(&id("drill-line"), "jobs").await;
         await_entries(&page, 2).await;
         assert_eq!(page.count(&id("drill-failure")).await, 0);
@@ -202,18 +205,18 @@ fn a_worker_that_fails_to_load_or_crashes_is_reported_and_replaced() {
 fn every_drill_is_judged(name: &'static str, lang: &'static str) {
     let lab = Lab::start();
     let url = lab.url(lang, "drills");
-    browser::drive(name, &DESK, |page| async move {
+    browser::drive(name, &DESKTOP, |page| async move {
         open(&page, &url, lang).await;
         await_face(&page, "shelf").await;
-        let drills = slotscope_tutorial::drill::Folder::shelf();
+        let drills = slotscope_tutorial::drill::Folder::built_in();
         assert_eq!(page.count(&id("drill-cell")).await, drills.len());
         for drill in drills {
             let number = drill.number();
             let face = |face| with("drill", &[("data-drill", number), ("data-face", face)]);
             go(&page, &format!("#/drills/{number}")).await;
-            page.await_within(&face("incident"), PATIENCE).await;
+            page.wait_for_within(&face("incident"), PATIENCE).await;
             page.click(&id("drill-done")).await;
-            page.await_within(&face("debrief"), PATIENCE).await;
+            page.wait_for_within(&face("debrief"), PATIENCE).await;
             assert_ne!(page.attr(&id("drill"), "data-verdict").await.unwrap(), "quiet", "{number}");
             assert!(page.count(&id("node")).await >= 3, "{number}");
             for part in ["drill-verdict", "drill-cause"] {

@@ -4,19 +4,19 @@ use std::{fs, process::Command};
 
 use serde_json::json;
 use slotscope_tests::{
-    browser::{self, DESK, Page, id, with},
+    browser::{self, DESKTOP, Page, id, with},
     paths,
 };
 use tempfile::TempDir;
 
 use super::{
     Lab,
-    lab::{ALL_SLOTS, STORY, act, set_playing},
+    lab::{ALL_SLOTS, SCENARIO_TIMEOUT, act_on_node, set_playing},
     open,
 };
 
 /// Checks that an SVG is well-formed, has no external references and names every node.
-async fn check_drawing(page: &Page, svg: &str) {
+async fn check_svg(page: &Page, svg: &str) {
     let read = "const read = new DOMParser().parseFromString(arguments[0], 'image/svg+xml');
         const wrong = read.querySelector('parsererror');
         return wrong ? wrong.textContent : read.documentElement.tagName;";
@@ -35,7 +35,7 @@ async fn check_drawing(page: &Page, svg: &str) {
 }
 
 /// Extracts the files of an uncompressed ZIP archive.
-fn unpacked(mut archive: &[u8]) -> Vec<(String, Vec<u8>)> {
+fn unzip(mut archive: &[u8]) -> Vec<(String, Vec<u8>)> {
     let mut files = Vec::new();
     while let Some(rest) = archive.strip_prefix(b"PK\x03\x04") {
         let number = |at: usize, bytes: usize| {
@@ -52,7 +52,7 @@ fn unpacked(mut archive: &[u8]) -> Vec<(String, Vec<u8>)> {
 
 /// Checks that `slotscope explain` recognizes every exported log line.
 fn check_logs(archive: &[u8]) {
-    let files = unpacked(archive);
+    let files = unzip(archive);
     let names: Vec<&str> = files.iter().map(|(name, _)| name.as_str()).collect();
     assert_eq!(names, ["7000.log", "7001.log", "7002.log", "7003.log", "7004.log", "7005.log"]);
     let folder = TempDir::new().unwrap();
@@ -72,37 +72,37 @@ fn check_logs(archive: &[u8]) {
 fn a_failover_is_exported_as_picture_diagram_and_logs() {
     let lab = Lab::start();
     let url = format!("{}&theme=dark#/lab", lab.url("en", "lab").trim_end_matches("#/lab"));
-    browser::drive_whole("files", &DESK, |page| async move {
+    browser::drive_with_downloads("files", &DESKTOP, |page| async move {
         open(&page, &url, "en").await;
-        act(&page, "7002", "action-kill").await;
+        act_on_node(&page, "7002", "action-kill").await;
         page.select(&id("speed"), "10").await;
         set_playing(&page, true).await;
         // Wait for a lasting state, because polling can miss a transient one.
         let winner = with("node", &[("data-node", "7005"), ("data-role", "master")]);
-        page.await_within(&winner, STORY).await;
-        page.await_within(&with("app", &[("data-covered", ALL_SLOTS)]), STORY).await;
+        page.wait_for_within(&winner, SCENARIO_TIMEOUT).await;
+        page.wait_for_within(&with("app", &[("data-covered", ALL_SLOTS)]), SCENARIO_TIMEOUT).await;
         page.click(&id("menu")).await;
         page.click(&id("files")).await;
-        page.await_there(&with("app", &[("data-playing", "false")])).await;
-        page.keep_picture("files-card").await;
+        page.wait_for(&with("app", &[("data-playing", "false")])).await;
+        page.save_screenshot("files-card").await;
 
         page.click(&id("save-picture")).await;
-        let picture = String::from_utf8(page.saved("cluster.svg").await).unwrap();
-        check_drawing(&page, &picture).await;
+        let picture = String::from_utf8(page.download("cluster.svg").await).unwrap();
+        check_svg(&page, &picture).await;
         // The export uses the light theme even when the page is dark.
         assert!(!picture.contains("rgb(16, 20, 29)"), "{picture}");
-        page.await_there(&with("app", &[("data-theme", "dark")])).await;
+        page.wait_for(&with("app", &[("data-theme", "dark")])).await;
         let read_theme = "return document.documentElement.dataset.theme";
         assert_eq!(page.run(read_theme, vec![]).await, json!("dark"));
 
         page.click(&id("save-diagram")).await;
-        let diagram = String::from_utf8(page.saved("messages.svg").await).unwrap();
-        check_drawing(&page, &diagram).await;
+        let diagram = String::from_utf8(page.download("messages.svg").await).unwrap();
+        check_svg(&page, &diagram).await;
         for word in ["PFAIL", "FAIL", "AUTH_REQUEST", "AUTH_ACK", "epoch", "replaces 7002"] {
             assert!(diagram.contains(word), "{word}: {diagram}");
         }
 
         page.click(&id("save-logs")).await;
-        check_logs(&page.saved("logs.zip").await);
+        check_logs(&page.download("logs.zip").await);
     });
 }

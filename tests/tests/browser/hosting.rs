@@ -11,17 +11,19 @@ use std::{
 
 use serde_json::json;
 use slotscope_tests::{
-    browser::{self, DESK, Page, Window, id, with},
+    browser::{self, DESKTOP, Page, Window, id, with},
     paths, ports,
     process::{Process, wait_for},
 };
 use tempfile::TempDir;
 
-use super::{Lab, lessons::await_words, logs::can_explain, open, screens::look};
+use super::{
+    Lab, lessons::wait_for_lesson_text, logs::assert_explain_works, open, screens::check_layout,
+};
 
 /// A worst-case file server. It serves WebAssembly as `application/octet-stream`, and serves a
 /// directory's index without redirecting to a trailing slash.
-const CRUDE: &str = "
+const MINIMAL_SERVER: &str = "
 import http.server, os, sys
 class Crude(http.server.SimpleHTTPRequestHandler):
     extensions_map = {'': 'application/octet-stream', '.html': 'text/html',
@@ -39,7 +41,7 @@ const SUB_PATH: &str = "some/where";
 const BUILD: &str = "return document.getElementById('slotscope').dataset.files.replace('/', '');";
 /// Waits until the service worker is active and the given build is cached, then returns all cached
 /// builds. Polls inside the page, at a low rate.
-const KEPT: &str = "const [build, answer] = arguments; (async () => {
+const CACHED_BUILDS: &str = "const [build, answer] = arguments; (async () => {
     for (;;) {
       const names = (await caches.keys()).map((name) => name.split(' ').pop());
       const at = await navigator.serviceWorker.getRegistration();
@@ -50,13 +52,13 @@ const KEPT: &str = "const [build, answer] = arguments; (async () => {
   })();";
 
 /// A Python file server that serves a copy of the built page.
-struct Plain {
+struct StaticServer {
     address: String,
     folder: TempDir,
     process: Process,
 }
 
-impl Plain {
+impl StaticServer {
     fn start(args: &[&str]) -> Self {
         let folder = TempDir::new().unwrap();
         copy(paths::dist(), &folder.path().join("files").join(SUB_PATH));
@@ -68,7 +70,7 @@ impl Plain {
         }
         let mut process = Process::spawn("files", &mut command, folder.path());
         wait_for("the file server answers", Duration::from_secs(20), || {
-            assert_eq!(process.ended(), None, "{}", process.log());
+            assert_eq!(process.exit_status(), None, "{}", process.log());
             TcpStream::connect(("127.0.0.1", port)).ok()
         });
         Self { address: format!("http://127.0.0.1:{port}/{SUB_PATH}"), folder, process }
@@ -90,37 +92,37 @@ fn copy(from: &Path, to: &Path) {
 }
 
 /// Checks that the course map and a lesson load.
-async fn can_learn(page: &Page) {
+async fn assert_lessons_load(page: &Page) {
     page.run("location.hash = '#/learn'", vec![]).await;
-    page.await_there(&id("map-lesson")).await;
+    page.wait_for(&id("map-lesson")).await;
     page.run("location.hash = '#/learn/09'", vec![]).await;
-    page.await_there(&with("lesson", &[("data-lesson", "09")])).await;
-    await_words(page).await;
+    page.wait_for(&with("lesson", &[("data-lesson", "09")])).await;
+    wait_for_lesson_text(page).await;
 }
 
 /// Waits until `build` is cached, and returns all cached builds.
 async fn await_cached(page: &Page, build: &str) -> Vec<String> {
     // Chromium may delay a service worker update by twenty seconds.
-    let check = async || page.run_async(KEPT, vec![json!(build)]).await.ok();
+    let check = async || page.run_async(CACHED_BUILDS, vec![json!(build)]).await.ok();
     let cached =
         page.poll_within(&format!("{build} is kept"), Duration::from_secs(120), check).await;
     serde_json::from_value(cached).unwrap()
 }
 
-async fn build_of(page: &Page) -> String {
+async fn loaded_build(page: &Page) -> String {
     page.run(BUILD, vec![]).await.as_str().unwrap().to_owned()
 }
 
 #[test]
 fn runs_on_a_minimal_file_server() {
-    let server = Plain::start(&["-c", CRUDE]);
+    let server = StaticServer::start(&["-c", MINIMAL_SERVER]);
     let address = server.address.clone();
-    browser::drive("crude", &DESK, |page| async move {
+    browser::drive("crude", &DESKTOP, |page| async move {
         // With and without the trailing slash.
         for end in ["/", ""] {
             open(&page, &format!("{address}{end}?lang=zh&motion=reduced#/lab"), "zh").await;
-            can_learn(&page).await;
-            can_explain(&page).await;
+            assert_lessons_load(&page).await;
+            assert_explain_works(&page).await;
             let foreign = "return performance.getEntriesByType('resource').map((one) => one.name)
                 .filter((name) => !name.startsWith(arguments[0]) && !name.startsWith('data:'));";
             let foreign = page.run(foreign, vec![json!(format!("{address}/"))]).await;
@@ -131,22 +133,22 @@ fn runs_on_a_minimal_file_server() {
 
 #[test]
 fn second_visit_works_offline() {
-    let mut server = Plain::start(&["-m", "http.server"]);
+    let mut server = StaticServer::start(&["-m", "http.server"]);
     let address = format!("{}/?lang=en&motion=reduced#/", server.address);
-    browser::drive("offline", &DESK, |page| async move {
+    browser::drive("offline", &DESKTOP, |page| async move {
         open(&page, &address, "en").await;
-        await_cached(&page, &build_of(&page).await).await;
+        await_cached(&page, &loaded_build(&page).await).await;
         server.process.kill();
         page.reload().await;
-        page.await_there(&id("app")).await;
-        can_learn(&page).await;
-        can_explain(&page).await;
+        page.wait_for(&id("app")).await;
+        assert_lessons_load(&page).await;
+        assert_explain_works(&page).await;
         drop(server.folder);
     });
 }
 
 /// Simulates a rebuild by renaming the build.
-fn rebuilt(dist: &Path, name: &str) {
+fn rename_build(dist: &Path, name: &str) {
     let old = paths::build_of(dist);
     let old_name = old.file_name().unwrap().to_str().unwrap().to_owned();
     fs::rename(&old, dist.join(name)).unwrap();
@@ -163,24 +165,24 @@ fn a_reload_shows_the_new_build() {
     let folder = TempDir::new().unwrap();
     let dist: PathBuf = folder.path().join("dist");
     copy(paths::dist(), &dist);
-    let lab = Lab::of(Some(&dist));
+    let lab = Lab::with_dist(Some(&dist));
     let url = lab.url("en", "lab");
-    browser::drive("builds", &DESK, |page| async move {
+    browser::drive("builds", &DESKTOP, |page| async move {
         open(&page, &url, "en").await;
-        let first = build_of(&page).await;
+        let first = loaded_build(&page).await;
         await_cached(&page, &first).await;
         for (name, before) in [("build-2", first.as_str()), ("build-3", "build-2")] {
-            rebuilt(&dist, name);
+            rename_build(&dist, name);
             page.reload().await;
-            page.await_there(&id("app")).await;
-            assert_eq!(build_of(&page).await, name);
+            page.wait_for(&id("app")).await;
+            assert_eq!(loaded_build(&page).await, name);
             assert_eq!(await_cached(&page, name).await, [before, name]);
         }
         drop(lab);
         page.reload().await;
-        page.await_there(&id("app")).await;
-        assert_eq!(build_of(&page).await, "build-3");
-        can_learn(&page).await;
+        page.wait_for(&id("app")).await;
+        assert_eq!(loaded_build(&page).await, "build-3");
+        assert_lessons_load(&page).await;
     });
 }
 
@@ -188,13 +190,17 @@ fn a_reload_shows_the_new_build() {
 #[test]
 fn binary_serves_the_embedded_page() {
     paths::dist();
-    let lab = Lab::of(None);
+    let lab = Lab::with_dist(None);
     let url = lab.url("en", "lab");
-    browser::drive("carried", &DESK, |page| async move {
+    browser::drive("carried", &DESKTOP, |page| async move {
         open(&page, &url, "en").await;
         let built = paths::build_of(paths::dist());
-        assert!(built.ends_with(build_of(&page).await), "another page than {}", built.display());
-        can_learn(&page).await;
+        assert!(
+            built.ends_with(loaded_build(&page).await),
+            "another page than {}",
+            built.display()
+        );
+        assert_lessons_load(&page).await;
         // A client that accepts no compression gets the page too.
         let response = raw_request(&url, "GET / HTTP/1.0\r\nHost: localhost\r\n\r\n");
         assert!(
@@ -218,7 +224,7 @@ fn raw_request(url: &str, request: &str) -> String {
 #[test]
 fn file_url_shows_serving_instructions() {
     let address = format!("file://{}", paths::dist().join("index.html").display());
-    browser::drive("file", &DESK, |page| async move {
+    browser::drive("file", &DESKTOP, |page| async move {
         page.goto(&address).await;
         let text = page.text(&id("missing")).await.unwrap();
         assert_eq!(text.matches("python3 -m http.server").count(), 2, "{text}");
@@ -231,13 +237,13 @@ fn file_url_shows_serving_instructions() {
 /// worker.
 #[test]
 fn iframe_shows_a_run_without_a_service_worker() {
-    let server = Plain::start(&["-m", "http.server"]);
+    let server = StaticServer::start(&["-m", "http.server"]);
     let frame =
         "<iframe src='./?lang=en&embed=yes#/situations/05-copy-behind' width=640 height=400>";
     fs::write(server.folder.path().join("files").join(SUB_PATH).join("article.html"), frame)
         .unwrap();
     let address = server.address.clone();
-    browser::drive("article", &DESK, |page| async move {
+    browser::drive("article", &DESKTOP, |page| async move {
         page.goto(&format!("{address}/article.html")).await;
         let inside = "const inside = document.querySelector('iframe').contentDocument;
             return inside.querySelectorAll('[data-testid=in-full]').length === 1
@@ -261,10 +267,11 @@ fn embedded_layout_is_readable() {
             let url = lab.url(lang, "situations/05-copy-behind").replace('#', "&embed=yes#");
             browser::drive("excerpt", &window, |page| async move {
                 open(&page, &url, lang).await;
-                page.await_there(&id("in-full")).await;
+                page.wait_for(&id("in-full")).await;
                 let mut found = Vec::new();
                 for step in 0..6 {
-                    look(&page, &format!("{lang}, {window:?}, step {step}"), &mut found).await;
+                    check_layout(&page, &format!("{lang}, {window:?}, step {step}"), &mut found)
+                        .await;
                     page.click(&id("next-interesting")).await;
                 }
                 assert!(found.is_empty(), "{}", found.join("\n"));

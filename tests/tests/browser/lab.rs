@@ -3,15 +3,15 @@
 use std::time::Duration;
 
 use serde_json::{Value, json};
-use slotscope_tests::browser::{self, DESK, Page, id, with};
+use slotscope_tests::browser::{self, DESKTOP, Page, id, with};
 
 use super::{Lab, is_han, open};
 
 /// Long enough for a twenty-second scenario on a busy machine with software rendering.
-pub(crate) const STORY: Duration = Duration::from_secs(120);
+pub(crate) const SCENARIO_TIMEOUT: Duration = Duration::from_secs(120);
 pub(crate) const ALL_SLOTS: &str = "16384";
 /// First slot of the third master.
-const THIRD: &str = "10923";
+const THIRD_MASTER_SLOT: &str = "10923";
 
 /// Records every value of the listed attributes in `window.seen`.
 const OBSERVER: &str = "
@@ -41,7 +41,7 @@ const OBSERVER: &str = "
 /// Waits until the mutation observer has recorded this attribute value.
 async fn await_seen(page: &Page, testid: &str, node: &str, name: &str, value: &str) {
     let key = format!("{testid} {node} {name} {value}");
-    page.poll_within(&format!("seen {key}"), STORY, async || {
+    page.poll_within(&format!("seen {key}"), SCENARIO_TIMEOUT, async || {
         let seen = page.run("return window.seen[arguments[0]] === true", vec![json!(key)]).await;
         (seen == json!(true)).then_some(())
     })
@@ -86,7 +86,7 @@ pub(crate) async fn set_playing(page: &Page, wanted: bool) {
     if page.attr(&id("app"), "data-playing").await.as_deref() != Some(&wanted) {
         page.click(&id("play")).await;
     }
-    page.await_there(&with("app", &[("data-playing", &wanted)])).await;
+    page.wait_for(&with("app", &[("data-playing", &wanted)])).await;
 }
 
 async fn counter(page: &Page, name: &str) -> u64 {
@@ -94,22 +94,22 @@ async fn counter(page: &Page, name: &str) -> u64 {
 }
 
 /// Selects a node and presses one of the buttons for it.
-pub(crate) async fn act(page: &Page, node: &str, action: &str) {
+pub(crate) async fn act_on_node(page: &Page, node: &str, action: &str) {
     let selected = with("node", &[("data-node", node), ("data-selected", "true")]);
     // Clicking a selected node would deselect it.
     if page.count(&selected).await == 0 {
         page.click(&with("node", &[("data-node", node)])).await;
     }
-    page.await_there(&selected).await;
+    page.wait_for(&selected).await;
     page.click(&id(action)).await;
 }
 
 /// A whole failover: kill, FAIL, two votes, the new owner, client errors and recovery, and the old
 /// master's return.
-async fn story(page: Page, url: String, lang: &'static str) {
+async fn run_failover(page: Page, url: String, lang: &'static str) {
     open(&page, &url, lang).await;
     page.run(OBSERVER, vec![]).await;
-    page.await_there(&with("app", &[("data-covered", ALL_SLOTS)])).await;
+    page.wait_for(&with("app", &[("data-covered", ALL_SLOTS)])).await;
     set_playing(&page, true).await;
     page.select(&id("speed"), "2").await;
     page.poll("the application writes", async || {
@@ -117,16 +117,16 @@ async fn story(page: Page, url: String, lang: &'static str) {
     })
     .await;
     assert_eq!(counter(&page, "ledger-errors").await, 0);
-    let segment = with("segment", &[("data-from", THIRD)]);
+    let segment = with("segment", &[("data-from", THIRD_MASTER_SLOT)]);
     assert_eq!(page.attr(&segment, "data-owner").await.as_deref(), Some("7002"));
     let epoch_before = page.number(&segment, "data-epoch").await.unwrap();
 
-    act(&page, "7002", "action-kill").await;
-    page.await_there(&with("node", &[("data-node", "7002"), ("data-up", "false")])).await;
+    act_on_node(&page, "7002", "action-kill").await;
+    page.wait_for(&with("node", &[("data-node", "7002"), ("data-up", "false")])).await;
     await_seen(&page, "halo", "7002", "data-closed", "true").await;
 
     let owner = page
-        .poll_within("the ruler changes hands", STORY, async || {
+        .poll_within("the ruler changes hands", SCENARIO_TIMEOUT, async || {
             let owner = page.attr(&segment, "data-owner").await?;
             let is_served = page.attr(&segment, "data-served").await? == "true";
             (is_served && owner != "7002" && !owner.is_empty()).then_some(owner)
@@ -139,14 +139,14 @@ async fn story(page: Page, url: String, lang: &'static str) {
 
     assert!(counter(&page, "ledger-errors").await > 0, "the application saw no error");
     let acked = counter(&page, "ledger-acked").await;
-    page.poll_within("the application writes again", STORY, async || {
+    page.poll_within("the application writes again", SCENARIO_TIMEOUT, async || {
         let grown = counter(&page, "ledger-acked").await > acked + 10;
         let failing = page.attr(&id("ledger"), "data-failing").await;
         (grown && failing.as_deref() == Some("false")).then_some(())
     })
     .await;
 
-    act(&page, "7002", "action-restart").await;
+    act_on_node(&page, "7002", "action-restart").await;
     let returned = with(
         "node",
         &[
@@ -157,16 +157,16 @@ async fn story(page: Page, url: String, lang: &'static str) {
             ("data-health", "ok"),
         ],
     );
-    page.await_within(&returned, STORY).await;
-    page.await_there(&with("app", &[("data-covered", ALL_SLOTS)])).await;
+    page.wait_for_within(&returned, SCENARIO_TIMEOUT).await;
+    page.wait_for(&with("app", &[("data-covered", ALL_SLOTS)])).await;
     assert_eq!(page.count(&id("panic-card")).await, 0);
 
-    again(&page).await;
-    page.keep_picture(&format!("story-{lang}")).await;
+    assert_replay_matches(&page).await;
+    page.save_screenshot(&format!("story-{lang}")).await;
 }
 
 /// Rewinds to before the kill, replays, and checks that the digest is the same.
-async fn again(page: &Page) {
+async fn assert_replay_matches(page: &Page) {
     set_playing(page, false).await;
     let end_ms = time_us(page).await.unwrap() / 1000;
     set_time(page, end_ms).await;
@@ -181,13 +181,13 @@ async fn again(page: &Page) {
     let before_ms = (kill_us / 1000).saturating_sub(200);
     set_time(page, before_ms).await;
     let node = with("node", &[("data-node", "7002"), ("data-up", "true"), ("data-role", "master")]);
-    page.await_there(&node).await;
+    page.wait_for(&node).await;
     assert_ne!(digest(page).await, first);
     assert_eq!(counter(page, "ledger-errors").await, 0);
 
     page.select(&id("speed"), "10").await;
     set_playing(page, true).await;
-    page.poll_within("the same time again", STORY, async || {
+    page.poll_within("the same time again", SCENARIO_TIMEOUT, async || {
         (time_us(page).await? > end_ms * 1000).then_some(())
     })
     .await;
@@ -201,14 +201,14 @@ async fn again(page: &Page) {
 fn failover_and_replay_in_english() {
     let lab = Lab::start();
     let url = lab.url("en", "lab");
-    browser::drive("story-en", &DESK, |page| story(page, url, "en"));
+    browser::drive("story-en", &DESKTOP, |page| run_failover(page, url, "en"));
 }
 
 #[test]
 fn failover_and_replay_in_chinese() {
     let lab = Lab::start();
     let url = lab.url("zh", "lab");
-    browser::drive("story-zh", &DESK, |page| story(page, url, "zh"));
+    browser::drive("story-zh", &DESKTOP, |page| run_failover(page, url, "zh"));
 }
 
 /// Switching the language leaves the run unchanged.
@@ -216,17 +216,17 @@ fn failover_and_replay_in_chinese() {
 fn the_language_changes_in_place() {
     let lab = Lab::start();
     let url = lab.url("en", "lab");
-    browser::drive("language", &DESK, |page| async move {
+    browser::drive("language", &DESKTOP, |page| async move {
         open(&page, &url, "en").await;
         set_playing(&page, false).await;
         let before = digest(&page).await;
         page.click(&id("lang-zh")).await;
-        page.await_there(&with("app", &[("data-lang", "zh")])).await;
+        page.wait_for(&with("app", &[("data-lang", "zh")])).await;
         let text = page.run("return document.body.innerText", vec![]).await;
         assert!(text.as_str().unwrap().chars().any(is_han), "{text}");
         assert_eq!(digest(&page).await, before, "another language, another run");
         page.click(&id("lang-en")).await;
-        page.await_there(&with("app", &[("data-lang", "en")])).await;
+        page.wait_for(&with("app", &[("data-lang", "en")])).await;
         assert_ne!(page.run("return 1", vec![]).await, Value::Null);
     });
 }
@@ -236,9 +236,9 @@ fn the_language_changes_in_place() {
 fn a_damaged_link_is_reported() {
     let lab = Lab::start();
     let url = lab.url("en", "lab?run=thisisnorun");
-    browser::drive("link", &DESK, |page| async move {
+    browser::drive("link", &DESKTOP, |page| async move {
         open(&page, &url, "en").await;
-        page.await_there(&id("notice")).await;
-        page.await_there(&with("app", &[("data-covered", ALL_SLOTS)])).await;
+        page.wait_for(&id("notice")).await;
+        page.wait_for(&with("app", &[("data-covered", ALL_SLOTS)])).await;
     });
 }

@@ -1,32 +1,32 @@
 //! Tests the standard cluster tutorial's operations in the lab, by console and by buttons, as well
 //! as branches, share links and presentation remotes.
 
-use slotscope_tests::browser::{self, DESK, Page, Window, id, with};
+use slotscope_tests::browser::{self, DESKTOP, Page, Window, id, with};
 
 use super::{
     Lab,
-    lab::{ALL_SLOTS, STORY, act, digest, set_playing, set_time},
+    lab::{ALL_SLOTS, SCENARIO_TIMEOUT, act_on_node, digest, set_playing, set_time},
     open,
 };
 
 /// Six nodes that have not met yet.
-const STRANGERS: &str = "situations/02-six-strangers";
+const UNJOINED_NODES: &str = "situations/02-six-strangers";
 
 /// Types a line, and waits until the program that it started has ended.
 async fn run_line(page: &Page, line: &str) {
     page.enter(&id("console-line"), line).await;
-    done(page).await;
+    wait_for_exit(page).await;
 }
 
-async fn done(page: &Page) {
-    page.poll_within("the program ends", STORY, async || {
+async fn wait_for_exit(page: &Page) {
+    page.poll_within("the program ends", SCENARIO_TIMEOUT, async || {
         (page.count(&id("console-end")).await == 0).then_some(())
     })
     .await;
 }
 
 /// Waits until the console output contains `expected`.
-async fn last_output(page: &Page, expected: &str) {
+async fn wait_for_output(page: &Page, expected: &str) {
     page.poll(&format!("to read {expected:?}"), async || {
         page.text(&id("console-said")).await?.contains(expected).then_some(())
     })
@@ -43,14 +43,14 @@ async fn fill(page: &Page, field: u8, value: &str) {
     page.select(&field, value).await;
 }
 
-async fn is_whole(page: &Page) {
-    page.await_within(&with("app", &[("data-covered", ALL_SLOTS)]), STORY).await;
+async fn wait_for_full_coverage(page: &Page) {
+    page.wait_for_within(&with("app", &[("data-covered", ALL_SLOTS)]), SCENARIO_TIMEOUT).await;
 }
 
-async fn is_replica_of(page: &Page, node: &str, master: &str) {
+async fn wait_for_replica(page: &Page, node: &str, master: &str) {
     let replica =
         with("node", &[("data-node", node), ("data-master", master), ("data-health", "ok")]);
-    page.await_within(&replica, STORY).await;
+    page.wait_for_within(&replica, SCENARIO_TIMEOUT).await;
 }
 
 async fn errors(page: &Page) -> u64 {
@@ -58,16 +58,16 @@ async fn errors(page: &Page) -> u64 {
 }
 
 /// Adds an application that writes to the whole cluster without WAIT.
-async fn add_program(page: &Page) {
+async fn add_application(page: &Page) {
     press(page, "programs", "action-program").await;
     fill(page, 2, "no-wait").await;
     page.click(&id("form-done")).await;
-    page.await_there(&id("application")).await;
+    page.wait_for(&id("application")).await;
 }
 
-async fn fast(page: &Page, url: &str) {
+async fn open_at_full_speed(page: &Page, url: &str) {
     open(page, url, "en").await;
-    page.await_there(&with("app", &[("data-route", "lab")])).await;
+    page.wait_for(&with("app", &[("data-route", "lab")])).await;
     page.select(&id("speed"), "30").await;
     set_playing(page, true).await;
 }
@@ -75,91 +75,91 @@ async fn fast(page: &Page, url: &str) {
 #[test]
 fn cluster_tutorial_works_in_the_console() {
     let lab = Lab::start();
-    let url = lab.url("en", STRANGERS);
-    browser::drive("typing", &DESK, |page| async move {
-        fast(&page, &url).await;
+    let url = lab.url("en", UNJOINED_NODES);
+    browser::drive("typing", &DESKTOP, |page| async move {
+        open_at_full_speed(&page, &url).await;
         let all: Vec<String> = (7000..7006).map(|port| format!("127.0.0.1:{port}")).collect();
         let create = format!("redis-cli --cluster create {} --cluster-replicas 1", all.join(" "));
         page.enter(&id("console-line"), &create).await;
-        last_output(&page, "type 'yes' to accept").await;
+        wait_for_output(&page, "type 'yes' to accept").await;
         run_line(&page, "yes").await;
-        last_output(&page, "[OK] All 16384 slots covered.").await;
-        is_whole(&page).await;
+        wait_for_output(&page, "[OK] All 16384 slots covered.").await;
+        wait_for_full_coverage(&page).await;
         // The same replica assignment as the real redis-cli.
-        is_replica_of(&page, "7004", "7000").await;
+        wait_for_replica(&page, "7004", "7000").await;
 
         run_line(&page, "redis-cli -c -p 7000 SET foo bar").await;
-        last_output(&page, "127.0.0.1:7002> SET foo bar").await;
+        wait_for_output(&page, "127.0.0.1:7002> SET foo bar").await;
         run_line(&page, "redis-cli -c -p 7000 GET foo").await;
-        last_output(&page, "\"bar\"").await;
+        wait_for_output(&page, "\"bar\"").await;
 
-        add_program(&page).await;
+        add_application(&page).await;
         let from = "--cluster-from 7000 --cluster-to 7001 --cluster-slots 1000 --cluster-yes";
         run_line(&page, &format!("redis-cli --cluster reshard 127.0.0.1:7000 {from}")).await;
-        page.await_there(&with("segment", &[("data-from", "1000"), ("data-owner", "7000")])).await;
+        page.wait_for(&with("segment", &[("data-from", "1000"), ("data-owner", "7000")])).await;
         assert_eq!(errors(&page).await, 0);
 
         run_line(&page, "redis-cli -p 7000 DEBUG SEGFAULT").await;
-        page.await_there(&with("node", &[("data-node", "7000"), ("data-up", "false")])).await;
-        is_whole(&page).await;
+        page.wait_for(&with("node", &[("data-node", "7000"), ("data-up", "false")])).await;
+        wait_for_full_coverage(&page).await;
         run_line(&page, "redis-server ./7000/redis.conf --port 7000").await;
-        is_replica_of(&page, "7000", "7004").await;
+        wait_for_replica(&page, "7000", "7004").await;
         run_line(&page, "redis-cli -p 7000 CLUSTER FAILOVER").await;
-        is_replica_of(&page, "7004", "7000").await;
+        wait_for_replica(&page, "7004", "7000").await;
 
         run_line(&page, "redis-server --port 7006 --cluster-enabled yes").await;
         run_line(&page, "redis-cli --cluster add-node 127.0.0.1:7006 127.0.0.1:7000").await;
-        last_output(&page, "[OK] New node added correctly.").await;
+        wait_for_output(&page, "[OK] New node added correctly.").await;
         run_line(&page, "redis-cli --cluster del-node 127.0.0.1:7000 7006").await;
         run_line(&page, "redis-cli --cluster check 127.0.0.1:7001").await;
-        last_output(&page, "[OK] All nodes agree about slots configuration.").await;
-        page.keep_picture("typing-end").await;
+        wait_for_output(&page, "[OK] All nodes agree about slots configuration.").await;
+        page.save_screenshot("typing-end").await;
     });
 }
 
 #[test]
 fn cluster_tutorial_works_with_buttons() {
     let lab = Lab::start();
-    let url = lab.url("en", STRANGERS);
-    browser::drive("buttons", &DESK, |page| async move {
-        fast(&page, &url).await;
+    let url = lab.url("en", UNJOINED_NODES);
+    browser::drive("buttons", &DESKTOP, |page| async move {
+        open_at_full_speed(&page, &url).await;
         press(&page, "cluster", "action-create").await;
-        done(&page).await;
-        is_whole(&page).await;
+        wait_for_exit(&page).await;
+        wait_for_full_coverage(&page).await;
 
         // The application follows MOVED redirects, like `redis-cli -c`.
-        add_program(&page).await;
+        add_application(&page).await;
         press(&page, "cluster", "action-move").await;
         fill(&page, 1, "7000").await;
         fill(&page, 2, "7001").await;
         page.click(&id("form-done")).await;
-        done(&page).await;
-        page.await_there(&with("segment", &[("data-from", "1000"), ("data-owner", "7000")])).await;
+        wait_for_exit(&page).await;
+        page.wait_for(&with("segment", &[("data-from", "1000"), ("data-owner", "7000")])).await;
         assert_eq!(errors(&page).await, 0);
 
-        act(&page, "7000", "action-kill").await;
-        page.await_there(&with("node", &[("data-node", "7000"), ("data-up", "false")])).await;
-        is_whole(&page).await;
-        act(&page, "7000", "action-restart").await;
-        is_replica_of(&page, "7000", "7004").await;
-        act(&page, "7000", "action-hand-over").await;
+        act_on_node(&page, "7000", "action-kill").await;
+        page.wait_for(&with("node", &[("data-node", "7000"), ("data-up", "false")])).await;
+        wait_for_full_coverage(&page).await;
+        act_on_node(&page, "7000", "action-restart").await;
+        wait_for_replica(&page, "7000", "7004").await;
+        act_on_node(&page, "7000", "action-hand-over").await;
         page.click(&id("form-done")).await;
-        is_replica_of(&page, "7004", "7000").await;
+        wait_for_replica(&page, "7004", "7000").await;
 
         press(&page, "cluster", "action-join").await;
         page.click(&id("form-done")).await;
-        done(&page).await;
-        page.await_there(&with("node", &[("data-node", "7006"), ("data-role", "replica")])).await;
+        wait_for_exit(&page).await;
+        page.wait_for(&with("node", &[("data-node", "7006"), ("data-role", "replica")])).await;
         press(&page, "cluster", "action-leave").await;
         fill(&page, 0, "7006").await;
         page.click(&id("form-done")).await;
-        done(&page).await;
+        wait_for_exit(&page).await;
 
         page.click(&id("tab-console")).await;
         page.click(&id("ready-line")).await;
-        done(&page).await;
-        last_output(&page, "[OK] All 16384 slots covered.").await;
-        page.keep_picture("buttons-end").await;
+        wait_for_exit(&page).await;
+        wait_for_output(&page, "[OK] All 16384 slots covered.").await;
+        page.save_screenshot("buttons-end").await;
     });
 }
 
@@ -168,18 +168,18 @@ fn cluster_tutorial_works_with_buttons() {
 fn branches_are_kept_and_shared_in_a_link() {
     let lab = Lab::start();
     let url = lab.url("en", "lab");
-    let (link, first) = browser::drive("futures", &DESK, |page| async move {
+    let (link, first) = browser::drive("futures", &DESKTOP, |page| async move {
         open(&page, &url, "en").await;
         set_playing(&page, false).await;
-        act(&page, "7001", "action-kill").await;
+        act_on_node(&page, "7001", "action-kill").await;
         page.select(&id("speed"), "30").await;
         set_playing(&page, true).await;
-        page.await_within(&with("mark", &[("data-kind", "elected")]), STORY).await;
+        page.wait_for_within(&with("mark", &[("data-kind", "elected")]), SCENARIO_TIMEOUT).await;
         set_playing(&page, false).await;
         let first = digest(&page).await;
         set_time(&page, 4000).await;
-        act(&page, "7002", "action-kill").await;
-        page.await_there(&id("compare")).await;
+        act_on_node(&page, "7002", "action-kill").await;
+        page.wait_for(&id("compare")).await;
         assert_eq!(page.count(&id("branch")).await, 2);
         page.click(&with("branch", &[("data-branch", "0")])).await;
         assert_eq!(digest(&page).await, first, "the old future is another one now");
@@ -202,18 +202,18 @@ fn branches_are_kept_and_shared_in_a_link() {
         let refuse = "navigator.clipboard.writeText = () => Promise.reject(new Error('no'));";
         page.run(refuse, vec![]).await;
         page.click(&id("share")).await;
-        page.await_there(&with("notice", &[("data-kind", "not-copied")])).await;
-        page.await_there(&id("notice-text")).await;
+        page.wait_for(&with("notice", &[("data-kind", "not-copied")])).await;
+        page.wait_for(&id("notice-text")).await;
         (link, first)
     });
-    browser::drive("futures-again", &DESK, |page| async move {
+    browser::drive("futures-again", &DESKTOP, |page| async move {
         open(&page, &link, "en").await;
-        page.await_there(&id("compare")).await;
+        page.wait_for(&id("compare")).await;
         assert_eq!(page.count(&id("branch")).await, 2);
         assert_eq!(digest(&page).await, first);
         page.click(&id("compare")).await;
-        page.await_there(&id("difference")).await;
-        page.keep_picture("compare").await;
+        page.wait_for(&id("difference")).await;
+        page.save_screenshot("compare").await;
     });
 }
 
@@ -228,20 +228,21 @@ fn a_clicker_shows_a_failover() {
         let mut pressed = 0;
         while page.count(&elected).await == 0 {
             page.key("PageDown").await;
-            page.await_within(&with("app", &[("data-playing", "false")]), STORY).await;
-            let small = page.run(SMALL, vec![]).await;
+            page.wait_for_within(&with("app", &[("data-playing", "false")]), SCENARIO_TIMEOUT)
+                .await;
+            let small = page.run(FIND_SMALL_TEXT, vec![]).await;
             assert_eq!(small, serde_json::json!([]), "too small for a wall");
             pressed += 1;
             assert!(pressed < 12, "no failover");
         }
-        page.keep_picture("clicker").await;
+        page.save_screenshot("clicker").await;
         page.key("PageUp").await;
-        page.await_there(&with("app", &[("data-playing", "false")])).await;
+        page.wait_for(&with("app", &[("data-playing", "false")])).await;
     });
 }
 
 /// Returns the visible texts that render smaller than 18 px.
-const SMALL: &str = "
+const FIND_SMALL_TEXT: &str = "
     const size = (e) => {
       const box = e.closest('svg')?.viewBox?.baseVal;
       const scale = box?.width ? e.closest('svg').getBoundingClientRect().width / box.width : 1;

@@ -2,7 +2,7 @@
 
 use serde_json::json;
 use slotscope_tests::{
-    browser::{self, DESK, Page, id, with},
+    browser::{self, DESKTOP, Page, id, with},
     paths,
 };
 use slotscope_tutorial::load_dir;
@@ -13,24 +13,24 @@ use super::{Lab, open};
 const PRESSES_MAX: usize = 80;
 
 /// Returns the current screen's ID and phase (`data-face`).
-pub async fn place(page: &Page) -> (String, String) {
+pub async fn current_screen(page: &Page) -> (String, String) {
     let read = async |name: &str| page.attr(&id("lesson"), name).await.unwrap_or_default();
     (read("data-screen").await, read("data-face").await)
 }
 
 /// Waits until playback has stopped and the lesson text is shown.
-pub async fn await_words(page: &Page) {
-    page.await_there(&with("lesson", &[("data-moving", "false")])).await;
+pub async fn wait_for_lesson_text(page: &Page) {
+    page.wait_for(&with("lesson", &[("data-moving", "false")])).await;
 }
 
 /// Advances one step by answering, doing the required action or continuing. Returns false on the
 /// last screen.
-pub async fn go_on(page: &Page, step: usize) -> bool {
-    await_words(page).await;
+pub async fn advance(page: &Page, step: usize) -> bool {
+    wait_for_lesson_text(page).await;
     if page.count(&id("lesson-door")).await > 0 {
         return false;
     }
-    let before = place(page).await;
+    let before = current_screen(page).await;
     let answers = page.count(&id("lesson-answer")).await;
     if answers > 0 {
         // Vary the answer from step to step.
@@ -39,8 +39,8 @@ pub async fn go_on(page: &Page, step: usize) -> bool {
         let previous_text = page.text(&id("lesson")).await;
         page.click(&with("lesson-answer", &[("data-value", &answer)])).await;
         page.poll("an outcome", async || {
-            let is_new =
-                place(page).await != before || page.text(&id("lesson")).await != previous_text;
+            let is_new = current_screen(page).await != before
+                || page.text(&id("lesson")).await != previous_text;
             is_new.then_some(())
         })
         .await;
@@ -49,21 +49,21 @@ pub async fn go_on(page: &Page, step: usize) -> bool {
     // A screen with choices does not advance until each of its actions has been used.
     for action in ["0", "1"] {
         let picks = with("lesson-pick", &[("data-deed", action)]);
-        if page.count(&picks).await > 0 && place(page).await == before {
+        if page.count(&picks).await > 0 && current_screen(page).await == before {
             // Pick a different option in each row.
             let press = "document.querySelectorAll(arguments[0])[Number(arguments[1])].click()";
             page.run(press, vec![json!(picks), json!(action)]).await;
-            await_words(page).await;
+            wait_for_lesson_text(page).await;
         }
     }
-    if place(page).await == before {
+    if current_screen(page).await == before {
         // The last button continues. If it stayed disabled, the reader would be stuck.
         let script = "const all = [...document.querySelectorAll(arguments[0])];
             all[all.length - 1].click();";
         page.run(script, vec![json!(id("lesson-main"))]).await;
         page.poll("the next screen", async || {
             let skips = page.attr(&id("lesson"), "data-moving").await.as_deref() == Some("true");
-            (skips || place(page).await != before).then_some(())
+            (skips || current_screen(page).await != before).then_some(())
         })
         .await;
     }
@@ -74,12 +74,12 @@ pub async fn go_on(page: &Page, step: usize) -> bool {
 async fn play(page: &Page) -> Vec<String> {
     let mut screens = Vec::new();
     for step in 0..PRESSES_MAX {
-        await_words(page).await;
-        let (screen, _) = place(page).await;
+        wait_for_lesson_text(page).await;
+        let (screen, _) = current_screen(page).await;
         if screens.last() != Some(&screen) {
             screens.push(screen);
         }
-        if !go_on(page, step).await {
+        if !advance(page, step).await {
             assert_eq!(page.count(&id("panic-card")).await, 0);
             return screens;
         }
@@ -92,9 +92,9 @@ async fn play(page: &Page) -> Vec<String> {
 fn lesson_9_is_played_by_clicking() {
     let lab = Lab::start();
     let url = lab.url("en", "learn/09").replace("motion=reduced", "motion=full");
-    browser::drive("lesson-09", &DESK, |page| async move {
+    browser::drive("lesson-09", &DESKTOP, |page| async move {
         open(&page, &url, "en").await;
-        await_words(&page).await;
+        wait_for_lesson_text(&page).await;
         // Simulated time does not advance until the reader continues.
         let time = page.attr(&id("app"), "data-time-us").await;
         tokio::time::sleep(std::time::Duration::from_secs(3)).await;
@@ -103,7 +103,7 @@ fn lesson_9_is_played_by_clicking() {
         assert_eq!(screens.len(), 10, "{screens:?}");
         let owner = page.attr(&with("segment", &[("data-from", "10923")]), "data-owner").await;
         assert_eq!(owner.as_deref(), Some("7005"));
-        page.keep_picture("lesson-09").await;
+        page.save_screenshot("lesson-09").await;
     });
 }
 
@@ -111,17 +111,17 @@ fn lesson_9_is_played_by_clicking() {
 fn completing_lessons_1_and_5_updates_the_map() {
     let lab = Lab::start();
     let (first, fifth) = (lab.url("zh", "learn/01"), lab.url("zh", "learn/05"));
-    browser::drive("lesson-05", &DESK, |page| async move {
+    browser::drive("lesson-05", &DESKTOP, |page| async move {
         open(&page, &first, "zh").await;
         assert_eq!(play(&page).await.len(), 9);
         page.goto(&fifth).await;
-        page.await_there(&with("lesson", &[("data-lesson", "05")])).await;
+        page.wait_for(&with("lesson", &[("data-lesson", "05")])).await;
         assert_eq!(play(&page).await.len(), 11);
         page.click(&id("menu")).await;
         page.click(&id("to-map")).await;
         for (lesson, status) in [("01", "passed"), ("05", "passed"), ("02", "new")] {
             let cell = [("data-lesson", lesson), ("data-status", status)];
-            page.await_there(&with("map-lesson", &cell)).await;
+            page.wait_for(&with("map-lesson", &cell)).await;
         }
     });
 }
@@ -131,21 +131,22 @@ fn completing_lessons_1_and_5_updates_the_map() {
 fn progress_is_restored() {
     let lab = Lab::start();
     let url = lab.url("en", "learn/09");
-    browser::drive("progress", &DESK, |page| async move {
+    browser::drive("progress", &DESKTOP, |page| async move {
         open(&page, &url, "en").await;
         for step in 0..7 {
-            assert!(go_on(&page, step).await);
+            assert!(advance(&page, step).await);
         }
-        await_words(&page).await;
-        let (before, ticks) = (place(&page).await, page.attr(&id("lesson"), "data-ticks").await);
+        wait_for_lesson_text(&page).await;
+        let (before, ticks) =
+            (current_screen(&page).await, page.attr(&id("lesson"), "data-ticks").await);
         let assert_restored = async |lang: &str| {
-            page.await_there(&with("app", &[("data-lang", lang)])).await;
-            page.await_there(&with("lesson", &[("data-screen", &before.0)])).await;
+            page.wait_for(&with("app", &[("data-lang", lang)])).await;
+            page.wait_for(&with("lesson", &[("data-screen", &before.0)])).await;
             assert_eq!(page.attr(&id("lesson"), "data-ticks").await, ticks);
         };
         page.click(&id("menu")).await;
         page.click(&id("to-lab")).await;
-        page.await_there(&with("app", &[("data-route", "lab")])).await;
+        page.wait_for(&with("app", &[("data-route", "lab")])).await;
         page.run("history.back()", vec![]).await;
         assert_restored("en").await;
         page.click(&id("lang-zh")).await;
@@ -160,7 +161,7 @@ fn progress_is_restored() {
         // The menu can reset the lesson.
         page.click(&id("menu")).await;
         page.click(&id("start-over")).await;
-        page.await_there(&with("lesson", &[("data-screen", "spares")])).await;
+        page.wait_for(&with("lesson", &[("data-screen", "spares")])).await;
     });
 }
 
@@ -172,7 +173,7 @@ fn progress_from_the_first_release_is_restored() {
     // Lessons map old screen IDs to the screens that replaced them.
     let all = load_dir(&paths::root().join("tutorial/lessons")).unwrap();
     let url = lab.url("en", "learn");
-    browser::drive("kept", &DESK, |page| async move {
+    browser::drive("kept", &DESKTOP, |page| async move {
         for row in stored
             .lines()
             .filter(|row| ["02 ", "05 ", "09 ", "12 ", "17 "].iter().any(|id| row.starts_with(id)))
@@ -181,17 +182,14 @@ fn progress_from_the_first_release_is_restored() {
                 panic!("{row}")
             };
             let (_, lesson) = all.iter().find(|(_, lesson)| lesson.id == number).unwrap();
-            let expected = &lesson.screens[lesson.place(screen).unwrap()].id;
+            let expected = &lesson.screens[lesson.screen_index(screen).unwrap()].id;
             page.goto(&url).await;
             let store = "localStorage.setItem('slotscope-lesson-' + arguments[0], arguments[1])";
             page.run(store, vec![json!(number), json!(value)]).await;
             page.goto(&lab.url("en", &format!("learn/{number}"))).await;
             page.reload().await;
-            page.await_there(&with(
-                "lesson",
-                &[("data-lesson", number), ("data-screen", expected)],
-            ))
-            .await;
+            page.wait_for(&with("lesson", &[("data-lesson", number), ("data-screen", expected)]))
+                .await;
             let now = page.attr(&id("lesson"), "data-ticks").await.unwrap();
             assert!(now.parse::<u32>().unwrap() >= ticks.parse().unwrap(), "{row}: {now}");
         }
@@ -204,19 +202,19 @@ fn progress_from_the_first_release_is_restored() {
 fn bad_urls_and_bad_storage_are_reported() {
     let lab = Lab::start();
     let (url, unknown) = (lab.url("en", "learn/09"), lab.url("en", "learn/42"));
-    browser::drive("notices", &DESK, |page| async move {
+    browser::drive("notices", &DESKTOP, |page| async move {
         let notice = |kind| with("notice", &[("data-kind", kind)]);
         open(&page, &unknown, "en").await;
-        page.await_there(&notice("lesson")).await;
+        page.wait_for(&notice("lesson")).await;
         page.run("localStorage.setItem('slotscope-lesson-09', 'step=3')", vec![]).await;
         page.goto(&url).await;
         page.reload().await;
-        page.await_there(&notice("progress-old")).await;
-        page.await_there(&with("lesson", &[("data-screen", "spares")])).await;
+        page.wait_for(&notice("progress-old")).await;
+        page.wait_for(&with("lesson", &[("data-screen", "spares")])).await;
         let full = "Storage.prototype.setItem = () => { throw new Error('full') }";
         page.run(full, vec![]).await;
-        assert!(go_on(&page, 0).await);
-        page.await_there(&notice("not-kept")).await;
-        assert!(go_on(&page, 1).await);
+        assert!(advance(&page, 0).await);
+        page.wait_for(&notice("not-kept")).await;
+        assert!(advance(&page, 1).await);
     });
 }

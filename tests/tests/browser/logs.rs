@@ -4,19 +4,19 @@ use std::time::Duration;
 
 use serde_json::json;
 use slotscope_tests::{
-    browser::{self, DESK, Page, id, with},
+    browser::{self, DESKTOP, Page, id, with},
     paths,
 };
 
 use super::{
     Lab,
-    lab::{act, set_playing, set_time},
+    lab::{act_on_node, set_playing, set_time},
     open,
-    screens::look,
+    screens::check_layout,
 };
 
 /// Long enough for a page that was built without optimisation, on a busy machine.
-const PATIENCE: Duration = Duration::from_secs(180);
+const TIMEOUT: Duration = Duration::from_secs(180);
 
 /// Two denied votes and one unrecognized line.
 const LOG: &str = "\
@@ -31,7 +31,7 @@ const PASTE: &str = "const field = document.querySelector(arguments[0]);
     field.dispatchEvent(new InputEvent('input', { bubbles: true }));";
 
 /// Dispatches a clipboard paste event with the text repeated a given number of times.
-const PASTE_MUCH: &str = "const clipboardData = new DataTransfer();
+const PASTE_REPEATED: &str = "const clipboardData = new DataTransfer();
     clipboardData.setData('text/plain', arguments[1].repeat(arguments[2]));
     const event = new ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true });
     return document.querySelector(arguments[0]).dispatchEvent(event);";
@@ -41,23 +41,23 @@ const TRACES: &str = "const names = performance.getEntriesByType('resource').map
     return [names.filter((name) => name.includes('/job-worker.js')).length, JSON.stringify(localStorage)];";
 
 /// Opens the Explain view and checks that it explains a short log.
-pub(super) async fn can_explain(page: &Page) {
+pub(super) async fn assert_explain_works(page: &Page) {
     page.run("location.hash = '#/explain'", vec![]).await;
-    page.await_there(&id("log")).await;
+    page.wait_for(&id("log")).await;
     page.run(PASTE, vec![json!(id("log")), json!(LOG)]).await;
-    page.await_there(&id("log-answer")).await;
+    page.wait_for(&id("log-answer")).await;
 }
 
 #[test]
 fn a_pasted_log_is_explained_in_both_languages_and_leads_to_the_lesson() {
     let lab = Lab::start();
     let url = lab.url("en", "explain");
-    browser::drive("logs", &DESK, |page| async move {
+    browser::drive("logs", &DESKTOP, |page| async move {
         open(&page, &url, "en").await;
-        page.await_there(&id("log")).await;
+        page.wait_for(&id("log")).await;
         page.run(PASTE, vec![json!(id("log")), json!(LOG)]).await;
         let refused = with("told", &[("data-rule", "vote.refused.master-up"), ("data-times", "2")]);
-        page.await_there(&refused).await;
+        page.wait_for(&refused).await;
         assert!(
             page.text(&refused).await.unwrap().contains("a working master must not be replaced")
         );
@@ -72,9 +72,9 @@ fn a_pasted_log_is_explained_in_both_languages_and_leads_to_the_lesson() {
         })
         .await;
         page.click(&refused).await;
-        page.await_there(&with("lesson", &[("data-lesson", "10")])).await;
+        page.wait_for(&with("lesson", &[("data-lesson", "10")])).await;
         page.run("history.back()", vec![]).await;
-        page.await_there(&refused).await;
+        page.wait_for(&refused).await;
     });
 }
 
@@ -83,11 +83,11 @@ fn a_pasted_cluster_gets_its_state_its_causes_and_its_repair() {
     let lab = Lab::start();
     let url = lab.url("en", "explain");
     let nodes = include_str!("../../../tutorial/tests/pastes/cases/cluster-is-down.txt");
-    browser::drive("logs-state", &DESK, |page| async move {
+    browser::drive("logs-state", &DESKTOP, |page| async move {
         open(&page, &url, "en").await;
-        page.await_there(&id("log")).await;
+        page.wait_for(&id("log")).await;
         page.run(PASTE, vec![json!(id("log")), json!(nodes)]).await;
-        page.await_there(&with("cluster-state", &[("data-state", "down")])).await;
+        page.wait_for(&with("cluster-state", &[("data-state", "down")])).await;
         let line = page.text(&id("cluster-state")).await.unwrap();
         assert!(line.starts_with("DOWN now") && line.contains("5461 slots"), "{line}");
         assert_eq!(page.count(&id("log-candidate")).await, 2);
@@ -98,12 +98,12 @@ fn a_pasted_cluster_gets_its_state_its_causes_and_its_repair() {
         assert!(page.text(&repair).await.unwrap().contains("redis-cli"));
         let mut problems = Vec::new();
         page.run("scrollTo(0, 0)", vec![]).await;
-        look(&page, "a state with a repair", &mut problems).await;
+        check_layout(&page, "a state with a repair", &mut problems).await;
         assert_eq!(problems, Vec::<String>::new());
 
         page.run(PASTE, vec![json!(id("log")), json!("(error) CROSSSLOT Keys in request")]).await;
-        page.await_there(&with("log-answer", &[("data-answer", "error.crossslot")])).await;
-        page.await_there(&with("cluster-state", &[("data-state", "unknown")])).await;
+        page.wait_for(&with("log-answer", &[("data-answer", "error.crossslot")])).await;
+        page.wait_for(&with("cluster-state", &[("data-state", "unknown")])).await;
     });
 }
 
@@ -112,11 +112,11 @@ fn a_pasted_cluster_gets_its_state_its_causes_and_its_repair() {
 fn the_log_of_the_lab_is_explained() {
     let lab = Lab::start();
     let url = lab.url("en", "lab");
-    browser::drive("logs-lab", &DESK, |page| async move {
+    browser::drive("logs-lab", &DESKTOP, |page| async move {
         open(&page, &url, "en").await;
         page.click(&id("tab-log")).await;
         page.click(&id("log-explain")).await;
-        page.await_there(&with("told", &[("data-rule", "serving.ok")])).await;
+        page.wait_for(&with("told", &[("data-rule", "serving.ok")])).await;
         // Every line that the simulator logs is recognized.
         let unknown = "return [...document.querySelectorAll(arguments[0])]
             .filter((line) => !line.querySelector('b').innerText).map((line) => line.innerText);";
@@ -131,21 +131,21 @@ fn a_real_failover_is_replayed_and_can_be_prevented() {
     let url = lab.url("en", "explain");
     let folder = paths::root().join("tests/data/incidents/killed").canonicalize().unwrap();
     let files = ["23100", "23101", "23103"].map(|port| format!("{}/{port}.log", folder.display()));
-    browser::drive("logs-incident", &DESK, |page| async move {
+    browser::drive("logs-incident", &DESKTOP, |page| async move {
         let node = |port, name, value| with("node", &[("data-node", port), (name, value)]);
         let mut problems = Vec::new();
         open(&page, &url, "en").await;
         page.find(&id("log-choose")).await.send_keys(&files.join("\n")).await.unwrap();
-        page.await_there(&id("log-proof")).await;
+        page.wait_for(&id("log-proof")).await;
         assert_eq!(page.count(&id("log-file")).await, 3);
-        look(&page, "an answer", &mut problems).await;
+        check_layout(&page, "an answer", &mut problems).await;
 
         page.click(&id("log-stage")).await;
-        page.await_there(&node("23103", "data-master", "23100")).await;
-        page.await_there(&node("23104", "data-master", "23101")).await;
+        page.wait_for(&node("23103", "data-master", "23100")).await;
+        page.wait_for(&node("23104", "data-master", "23101")).await;
         assert_eq!(page.count(&id("node")).await, 6);
         page.click(&format!("{} summary", id("incident"))).await;
-        look(&page, "an incident", &mut problems).await;
+        check_layout(&page, "an incident", &mut problems).await;
         assert_eq!(problems, Vec::<String>::new());
         let facts = page.text(&id("incident")).await.unwrap();
         let (known, guessed) = facts.split_once("Guessed").unwrap();
@@ -156,18 +156,18 @@ fn a_real_failover_is_replayed_and_can_be_prevented() {
 
         // Replay unchanged: the replica takes over, and the old master rejoins as its replica.
         page.click(&id("begin")).await;
-        page.await_within(&node("23100", "data-master", "23103"), PATIENCE).await;
+        page.wait_for_within(&node("23100", "data-master", "23103"), TIMEOUT).await;
 
         // Replay with a manual failover first, so that the killed server is only a replica.
         page.run("location.hash = '#/explain'", vec![]).await;
         page.click(&id("log-stage")).await;
-        page.await_there(&node("23103", "data-master", "23100")).await;
-        act(&page, "23103", "action-hand-over").await;
+        page.wait_for(&node("23103", "data-master", "23100")).await;
+        act_on_node(&page, "23103", "action-hand-over").await;
         page.click(&id("form-done")).await;
         set_playing(&page, false).await;
         set_time(&page, 11_000).await;
-        page.await_there(&node("23100", "data-up", "false")).await;
-        page.await_there(&node("23103", "data-role", "master")).await;
+        page.wait_for(&node("23100", "data-up", "false")).await;
+        page.wait_for(&node("23103", "data-role", "master")).await;
     });
 }
 
@@ -175,14 +175,15 @@ fn a_real_failover_is_replayed_and_can_be_prevented() {
 fn long_log_bypasses_the_text_field_and_is_not_stored() {
     let lab = Lab::start();
     let url = lab.url("en", "explain");
-    browser::drive("logs-long", &DESK, |page| async move {
+    browser::drive("logs-long", &DESKTOP, |page| async move {
         open(&page, &url, "en").await;
-        page.await_there(&id("log")).await;
+        page.wait_for(&id("log")).await;
         let before = page.run(TRACES, vec![]).await;
         assert_eq!(before[0], 0, "the worker starts before it has a job");
-        let reaches_field = page.run(PASTE_MUCH, vec![json!(id("log")), json!(LOG), json!(10_000)]);
+        let reaches_field =
+            page.run(PASTE_REPEATED, vec![json!(id("log")), json!(LOG), json!(10_000)]);
         assert_eq!(reaches_field.await, false);
-        page.await_within(&with("told", &[("data-times", "20000")]), PATIENCE).await;
+        page.wait_for_within(&with("told", &[("data-times", "20000")]), TIMEOUT).await;
         assert_eq!(page.text(&id("log-status")).await.unwrap(), "Lines read: 30000");
         assert_eq!(page.run(TRACES, vec![]).await[1], before[1]);
 
@@ -190,8 +191,8 @@ fn long_log_bypasses_the_text_field_and_is_not_stored() {
         page.poll("all is put away", async || (page.count(&id("told")).await == 0).then_some(()))
             .await;
         let novel = json!("It was late, and the cook was awake.\n");
-        page.run(PASTE_MUCH, vec![json!(id("log")), novel, json!(20_000)]).await;
-        page.await_there(&id("log-wrong")).await;
+        page.run(PASTE_REPEATED, vec![json!(id("log")), novel, json!(20_000)]).await;
+        page.wait_for(&id("log-wrong")).await;
         assert_eq!(page.count(&id("told")).await, 0);
     });
 }

@@ -43,11 +43,11 @@ struct Lab {
 
 impl Lab {
     fn start() -> Self {
-        Self::of(Some(paths::dist()))
+        Self::with_dist(Some(paths::dist()))
     }
 
     /// Serves the page in `dist`, or the page embedded in the binary if `dist` is `None`.
-    fn of(dist: Option<&Path>) -> Self {
+    fn with_dist(dist: Option<&Path>) -> Self {
         let folder = TempDir::new().unwrap();
         let port = ports::free().to_string();
         let mut command = Command::new(paths::slotscope());
@@ -57,7 +57,7 @@ impl Lab {
         }
         let mut process = Process::spawn("lab", &mut command, folder.path());
         let address = wait_for("the lab prints its address", Duration::from_secs(20), || {
-            assert_eq!(process.ended(), None, "{}", process.log());
+            assert_eq!(process.exit_status(), None, "{}", process.log());
             let log = process.log();
             let rest = &log[log.find("http://127.0.0.1:")?..];
             // The line must be complete.
@@ -76,7 +76,7 @@ impl Lab {
 /// Opens the page and waits until the app has mounted.
 async fn open(page: &Page, url: &str, lang: &str) {
     page.goto(url).await;
-    page.await_there(&with("app", &[("data-lang", lang)])).await;
+    page.wait_for(&with("app", &[("data-lang", lang)])).await;
 }
 
 fn is_han(c: char) -> bool {

@@ -6,7 +6,7 @@ use std::fs;
 
 use serde_json::{Value, json};
 use slotscope_tests::{
-    browser::{self, DESK, Page, id, with},
+    browser::{self, DESKTOP, Page, id, with},
     paths,
 };
 
@@ -30,7 +30,7 @@ async fn expect(page: &Page, testid: &str, expected: &Value, fields: &[&str]) {
             selector += &format!("[data-{}='{}']", field.replace('_', "-"), text(value));
         }
     }
-    page.await_there(&selector).await;
+    page.wait_for(&selector).await;
 }
 
 /// Checks which nodes inside `parent` are running masters, and which are down.
@@ -39,7 +39,7 @@ async fn expect_nodes(page: &Page, parent: &str, expected: &Value) {
         [("masters_up", "[data-role=master][data-up=true]"), ("down", "[data-up=false]")]
     {
         for port in expected[field].as_array().into_iter().flatten() {
-            page.await_there(&format!("{parent} {}{filter}[data-node='{port}']", id("node"))).await;
+            page.wait_for(&format!("{parent} {}{filter}[data-node='{port}']", id("node"))).await;
         }
     }
 }
@@ -64,7 +64,7 @@ async fn expect_link(page: &Page, shows: &Value) {
     for counter in ["acked", "errors", "lost"] {
         for value in shows[counter].as_array().into_iter().flatten() {
             let testid = format!("ledger-{counter}");
-            page.await_there(&with(&testid, &[("data-value", &text(value))])).await;
+            page.wait_for(&with(&testid, &[("data-value", &text(value))])).await;
         }
     }
     assert_eq!(page.count(&id("notice")).await, 0);
@@ -74,7 +74,7 @@ async fn expect_link(page: &Page, shows: &Value) {
 fn old_links_show_the_same_state() {
     let lab = Lab::start();
     let address = lab.address.clone();
-    browser::drive("old-links", &DESK, |page| async move {
+    browser::drive("old-links", &DESKTOP, |page| async move {
         for link in sample()["links"].as_array().unwrap() {
             println!("{}", link["name"]);
             let fragment = text(&link["fragment"]);
@@ -90,14 +90,14 @@ fn old_links_show_the_same_state() {
 fn check_progress(name: &str, restore: impl AsyncFnOnce(&Page, &Value) + 'static) {
     let lab = Lab::start();
     let home = lab.url("en", "");
-    browser::drive(name, &DESK, |page| async move {
+    browser::drive(name, &DESKTOP, |page| async move {
         let sample = sample();
         open(&page, &format!("{home}learn"), "en").await;
         restore(&page, &sample).await;
         let shows = |part: &str| sample["progress_shows"][part].as_object().unwrap();
         for (lesson, status) in shows("map") {
             let attributes = [("data-lesson", lesson.as_str()), ("data-status", &text(status))];
-            page.await_there(&with("map-lesson", &attributes)).await;
+            page.wait_for(&with("map-lesson", &attributes)).await;
         }
         for (lesson, expected) in shows("lessons") {
             page.goto(&format!("{home}learn/{lesson}")).await;
@@ -106,7 +106,7 @@ fn check_progress(name: &str, restore: impl AsyncFnOnce(&Page, &Value) + 'static
         page.goto(&format!("{home}drills")).await;
         for (drill, verdict) in shows("drills") {
             let attributes = [("data-drill", drill.as_str()), ("data-verdict", &text(verdict))];
-            page.await_there(&with("drill-cell", &attributes)).await;
+            page.wait_for(&with("drill-cell", &attributes)).await;
         }
     });
 }

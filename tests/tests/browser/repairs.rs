@@ -1,6 +1,6 @@
 //! Tests navigating to repair procedures and reading them.
 
-use slotscope_tests::browser::{self, DESK, id, with};
+use slotscope_tests::browser::{self, DESKTOP, id, with};
 
 use super::{Lab, open};
 
@@ -8,7 +8,7 @@ use super::{Lab, open};
 fn follows_links_from_the_list_and_between_procedures() {
     let lab = Lab::start();
     let (list, unknown) = (lab.url("en", "repairs"), lab.url("zh", "repairs/nothing"));
-    browser::drive("repairs", &DESK, |page| async move {
+    browser::drive("repairs", &DESKTOP, |page| async move {
         open(&page, &list, "en").await;
         for (repair, expected) in [
             ("repair-replication", "Expect: <master-keys> >= <replica-keys>"),
@@ -16,7 +16,7 @@ fn follows_links_from_the_list_and_between_procedures() {
         ] {
             page.click(&with("repair-link", &[("data-repair", repair)])).await;
             let screen = with("repair", &[("data-repair", repair)]);
-            page.await_there(&screen).await;
+            page.wait_for(&screen).await;
             assert!(page.text(&screen).await.unwrap().contains(expected));
         }
 

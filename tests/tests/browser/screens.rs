@@ -5,21 +5,21 @@ use std::{fs, process::Command};
 
 use serde_json::{Value, json};
 use slotscope_tests::{
-    browser::{self, DESK, PHONE, Page, Window, id, with},
+    browser::{self, DESKTOP, PHONE, Page, Window, id, with},
     once,
 };
 
 use super::{
     Lab,
-    lab::{act, set_playing},
-    lessons::await_words,
+    lab::{act_on_node, set_playing},
+    lessons::wait_for_lesson_text,
     open,
 };
 
 /// Returns one message per layout problem.
 const LAYOUT: &str = include_str!("../../data/layout.js");
 /// Checks the layout of a lesson step and advances to the next.
-const TURN: &str = include_str!("../../data/turn.js");
+const LESSON_STEP: &str = include_str!("../../data/turn.js");
 /// Returns the IDs of all lessons on the course map.
 const LESSONS: &str = "return [...document.querySelectorAll(arguments[0])]
     .map((lesson) => lesson.dataset.lesson);";
@@ -41,7 +41,7 @@ pub(crate) fn strings(value: &Value) -> Vec<String> {
 /// Returns the routes of the intro and all lessons.
 async fn routes(page: &Page) -> Vec<String> {
     page.run("location.hash = '#/learn'", vec![]).await;
-    page.await_there(&id("map-lesson")).await;
+    page.wait_for(&id("map-lesson")).await;
     let ids = strings(&page.run(LESSONS, vec![json!(id("map-lesson"))]).await);
     assert!(ids.len() >= 7, "{ids:?}");
     let lessons = ids.into_iter().map(|id| format!("learn/{id}"));
@@ -49,20 +49,20 @@ async fn routes(page: &Page) -> Vec<String> {
 }
 
 /// Appends the current screen's layout problems to `problems`.
-pub(crate) async fn look(page: &Page, context: &str, problems: &mut Vec<String>) {
+pub(crate) async fn check_layout(page: &Page, context: &str, problems: &mut Vec<String>) {
     let messages = strings(&page.run(LAYOUT, vec![]).await);
     problems.extend(messages.into_iter().map(|problem| format!("{context}: {problem}")));
 }
 
 /// Checks a stop of a lesson and goes to the next; `turn` selects the answer. Returns false at the
 /// end.
-async fn look_and_go_on(
+async fn check_and_advance(
     page: &Page,
     context: &str,
     turn: usize,
     problems: &mut Vec<String>,
 ) -> bool {
-    let script = format!("const look = () => {{ {LAYOUT} }};\n{TURN}");
+    let script = format!("const look = () => {{ {LAYOUT} }};\n{LESSON_STEP}");
     let result = page.run_async(&script, vec![json!(turn)]).await;
     let result = result.unwrap_or_else(|error| panic!("{context} does not go on: {error}"));
     problems.extend(
@@ -72,11 +72,11 @@ async fn look_and_go_on(
 }
 
 /// Navigates to a lesson without reloading.
-async fn turn_to(page: &Page, route: &str) {
+async fn open_lesson(page: &Page, route: &str) {
     page.run("location.hash = arguments[0]", vec![json!(format!("#/{route}"))]).await;
     let lesson = route.strip_prefix("learn/").unwrap_or("00");
-    page.await_there(&with("lesson", &[("data-lesson", lesson)])).await;
-    await_words(page).await;
+    page.wait_for(&with("lesson", &[("data-lesson", lesson)])).await;
+    wait_for_lesson_text(page).await;
 }
 
 /// Checks every lesson step, the map and the lab in one language and window size.
@@ -85,23 +85,23 @@ fn sweep(name: &'static str, lang: &'static str, window: &Window) {
     let url = lab.url(lang, "learn");
     browser::drive(name, window, |page| async move {
         open(&page, &url, lang).await;
-        page.await_there(&id("map-lesson")).await;
+        page.wait_for(&id("map-lesson")).await;
         let mut problems = Vec::new();
-        look(&page, "the map", &mut problems).await;
-        every_stop(&page, &mut problems).await;
-        every_tool(&page, &mut problems).await;
+        check_layout(&page, "the map", &mut problems).await;
+        check_all_lessons(&page, &mut problems).await;
+        check_all_tools(&page, &mut problems).await;
         assert!(problems.is_empty(), "{}", problems.join("\n"));
     });
 }
 
 /// Checks every step of the intro and of all lessons.
-async fn every_stop(page: &Page, problems: &mut Vec<String>) {
+async fn check_all_lessons(page: &Page, problems: &mut Vec<String>) {
     let mut stops = 0;
     for (turn, route) in routes(page).await.iter().enumerate() {
-        turn_to(page, route).await;
+        open_lesson(page, route).await;
         loop {
             stops += 1;
-            if !look_and_go_on(page, route, stops + turn, problems).await {
+            if !check_and_advance(page, route, stops + turn, problems).await {
                 break;
             }
         }
@@ -110,38 +110,38 @@ async fn every_stop(page: &Page, problems: &mut Vec<String>) {
 }
 
 /// Checks the situation list, then each lab tab and action with one node killed.
-async fn every_tool(page: &Page, problems: &mut Vec<String>) {
+async fn check_all_tools(page: &Page, problems: &mut Vec<String>) {
     page.run("location.hash = '#/situations'", vec![]).await;
-    page.await_there(&id("situation")).await;
-    look(page, "the situations", problems).await;
+    page.wait_for(&id("situation")).await;
+    check_layout(page, "the situations", problems).await;
     page.click(&with("situation", &[("data-situation", "01-quiet")])).await;
-    page.await_there(&with("app", &[("data-route", "lab")])).await;
-    look(page, "the lab", problems).await;
+    page.wait_for(&with("app", &[("data-route", "lab")])).await;
+    check_layout(page, "the lab", problems).await;
     page.click(&id("tab-log")).await;
     page.click(&id("log-explain")).await;
-    page.await_there(&id("told")).await;
-    look(page, "a log, explained", problems).await;
+    page.wait_for(&id("told")).await;
+    check_layout(page, "a log, explained", problems).await;
     page.run("location.hash = '#/lab'", vec![]).await;
-    page.await_there(&id("tab-log")).await;
+    page.wait_for(&id("tab-log")).await;
     set_playing(page, false).await;
-    act(page, "7002", "action-kill").await;
+    act_on_node(page, "7002", "action-kill").await;
     for tab in ["node", "why", "writes", "log", "matrix", "console"] {
         page.click(&id(&format!("tab-{tab}"))).await;
-        look(page, &format!("the lab: {tab}"), problems).await;
+        check_layout(page, &format!("the lab: {tab}"), problems).await;
     }
     page.click(&id("tab-node")).await;
     for group in ["server", "cluster", "network", "programs", "settings"] {
         let open = with("group", &[("data-group", group)]);
         page.click(&open).await;
-        look(page, &format!("the lab: {group}"), problems).await;
-        for nth in 0..page.count(&format!("{}:enabled", POWER)).await {
+        check_layout(page, &format!("the lab: {group}"), problems).await;
+        for nth in 0..page.count(&format!("{}:enabled", ACTION_BUTTON)).await {
             let press = "document.querySelectorAll(arguments[0])[arguments[1]].click()";
-            page.run(press, vec![json!(format!("{POWER}:enabled")), json!(nth)]).await;
+            page.run(press, vec![json!(format!("{ACTION_BUTTON}:enabled")), json!(nth)]).await;
             set_playing(page, false).await;
             // Dismiss any notice, which would cover other content until it times out.
             let close = "document.querySelector('[data-testid=notice] button')?.click()";
             page.run(close, vec![]).await;
-            look(page, &format!("the lab: {group}, power {nth}"), problems).await;
+            check_layout(page, &format!("the lab: {group}, power {nth}"), problems).await;
             // Escape cancels the active tool without undoing anything.
             page.key("Escape").await;
             page.click(&open).await;
@@ -150,16 +150,16 @@ async fn every_tool(page: &Page, problems: &mut Vec<String>) {
 }
 
 /// The button of a Lab action.
-const POWER: &str = ".lab-action";
+const ACTION_BUTTON: &str = ".lab-action";
 
 #[test]
 fn every_screen_can_be_read_on_a_desktop_in_english() {
-    sweep("desk-en", "en", &DESK);
+    sweep("desk-en", "en", &DESKTOP);
 }
 
 #[test]
 fn every_screen_can_be_read_on_a_desktop_in_chinese() {
-    sweep("desk-zh", "zh", &DESK);
+    sweep("desk-zh", "zh", &DESKTOP);
 }
 
 #[test]
@@ -179,7 +179,7 @@ fn every_screen_can_be_read_on_a_projector() {
     browser::drive("wall-en", &Window(1280, 720, false), |page| async move {
         open(&page, &url, "en").await;
         let mut problems = Vec::new();
-        every_stop(&page, &mut problems).await;
+        check_all_lessons(&page, &mut problems).await;
         assert!(problems.is_empty(), "{}", problems.join("\n"));
     });
 }
@@ -192,7 +192,7 @@ fn projectors_narrow_windows_and_the_dark_theme_are_readable() {
     for (name, window, more) in [
         ("wall", Window(1280, 720, false), "&profile=projector"),
         ("narrow", Window(1024, 768, false), ""),
-        ("dark", DESK, "&theme=dark"),
+        ("dark", DESKTOP, "&theme=dark"),
     ] {
         let url = lab.url("en", "").replace('#', &format!("{more}#"));
         browser::drive(name, &window, |page| async move {
@@ -200,20 +200,21 @@ fn projectors_narrow_windows_and_the_dark_theme_are_readable() {
             let (audit, mut problems) = (audit_source(), Vec::new());
             page.run(&audit, vec![]).await;
             for route in routes(&page).await {
-                turn_to(&page, &route).await;
+                open_lesson(&page, &route).await;
                 for turn in 0..4 {
-                    look_and_go_on(&page, &format!("{name}: {route}"), turn, &mut problems).await;
+                    check_and_advance(&page, &format!("{name}: {route}"), turn, &mut problems)
+                        .await;
                 }
                 problems.extend(strings(&page.run_async(AUDIT, vec![]).await.unwrap()));
             }
             for route in ["learn", "situations", "lab"] {
                 page.run("location.hash = arguments[0]", vec![json!(format!("#/{route}"))]).await;
                 let app = if route == "learn" { "map" } else { route };
-                page.await_there(&with("app", &[("data-route", app)])).await;
+                page.wait_for(&with("app", &[("data-route", app)])).await;
                 problems.extend(strings(&page.run_async(AUDIT, vec![]).await.unwrap()));
             }
             if name != "wall" {
-                every_tool(&page, &mut problems).await;
+                check_all_tools(&page, &mut problems).await;
                 problems.extend(strings(&page.run_async(AUDIT, vec![]).await.unwrap()));
             }
             assert!(problems.is_empty(), "{}", problems.join("\n"));

@@ -11,7 +11,7 @@ use std::{
 };
 
 use slotscope_tests::{
-    browser::{self, DESK, id},
+    browser::{self, DESKTOP, id},
     paths,
 };
 
@@ -104,9 +104,9 @@ fn a_new_language_takes_only_new_files_and_one_line() {
         assert_eq!(new.replace(LANG, "zh"), mask(&chinese), "slotscope {args}");
     }
     paths::use_program(program);
-    let lab = Lab::of(Some(&dist));
+    let lab = Lab::with_dist(Some(&dist));
     let homes = ["zh", LANG].map(|lang| (lang, lab.url(lang, "")));
-    browser::drive("third-language", &DESK, |page| async move {
+    browser::drive("third-language", &DESKTOP, |page| async move {
         for (route, testid) in SCREENS {
             let mut texts = Vec::new();
             for (lang, home) in &homes {

@@ -2,12 +2,12 @@
 
 use std::path::Path;
 
-use slotscope_tests::browser::{self, DESK, id, with};
+use slotscope_tests::browser::{self, DESKTOP, id, with};
 use slotscope_tutorial::load_situations;
 
 use super::{
     Lab,
-    lab::{STORY, act},
+    lab::{SCENARIO_TIMEOUT, act_on_node},
     lab_actions::press,
     open,
 };
@@ -19,24 +19,24 @@ fn each_denied_vote_has_a_counterfactual() {
     let all = load_situations(&folder).unwrap();
     let about = all
         .iter()
-        .map(|situation| &situation.langs[0].1)
+        .map(|situation| &situation.translations[0].1)
         .filter(|situation| situation.about.is_some());
     let ids: Vec<String> = about.map(|situation| situation.id.clone()).collect();
     let lab = Lab::start();
     let url = lab.url("en", "situations");
-    browser::drive("why", &DESK, |page| async move {
+    browser::drive("why", &DESKTOP, |page| async move {
         open(&page, &url, "en").await;
         let mut reasons = Vec::new();
         for situation in ids {
             page.run("location.hash = '#/situations'", vec![]).await;
             page.click(&with("situation", &[("data-situation", &situation)])).await;
-            page.await_there(&with("why-card", &[("data-taken", "false")])).await;
+            page.wait_for(&with("why-card", &[("data-taken", "false")])).await;
             let reason = page.attr(&id("why-card"), "data-reason").await.unwrap();
             if !reason.starts_with("vote.refused.") {
                 continue;
             }
             page.click(&id("turn")).await;
-            page.await_there(&with("why-card", &[("data-reason", "vote.granted")])).await;
+            page.wait_for(&with("why-card", &[("data-reason", "vote.granted")])).await;
             // The original run remains as a branch.
             assert!(page.count(&id("branch")).await >= 2, "{situation}");
             reasons.push(reason);
@@ -46,7 +46,7 @@ fn each_denied_vote_has_a_counterfactual() {
         page.click(&with("situation", &[("data-situation", "20-master-forgotten")])).await;
         for (observer, known) in [("7000", "false"), ("7001", "true")] {
             page.select(&id("eyes"), observer).await;
-            page.await_there(&with("node", &[("data-node", "7002"), ("data-known", known)])).await;
+            page.wait_for(&with("node", &[("data-node", "7002"), ("data-known", known)])).await;
         }
         reasons.sort();
         reasons.dedup();
@@ -60,24 +60,24 @@ fn each_denied_vote_has_a_counterfactual() {
 fn explains_a_disabled_rule_and_an_inevitable_write_loss() {
     let lab = Lab::start();
     let url = lab.url("en", "situations");
-    browser::drive("rules", &DESK, |page| async move {
+    browser::drive("rules", &DESKTOP, |page| async move {
         open(&page, &url, "en").await;
         page.click(&with("rule", &[("data-rule", "no-quorum")])).await;
-        page.await_there(&id("comparing")).await;
+        page.wait_for(&id("comparing")).await;
         page.select(&id("speed"), "10").await;
         page.click(&id("play")).await;
         for (class, state) in [("here", "kept"), ("there", "broken")] {
             let line = with("promise", &[("data-state", state)]);
-            page.await_within(&format!(".half.{class} {line}"), STORY).await;
+            page.wait_for_within(&format!(".half.{class} {line}"), SCENARIO_TIMEOUT).await;
         }
         page.run("location.hash = '#/situations'", vec![]).await;
         page.click(&with("situation", &[("data-situation", "05-copy-behind")])).await;
         page.click(&id("play")).await;
-        page.await_within(&with("mark", &[("data-kind", "lost")]), STORY).await;
+        page.wait_for_within(&with("mark", &[("data-kind", "lost")]), SCENARIO_TIMEOUT).await;
         page.click(&id("play")).await;
         page.click(&id("tab-writes")).await;
         page.click(&id("why-lost")).await;
-        page.await_within(&id("doom"), STORY).await;
+        page.wait_for_within(&id("doom"), SCENARIO_TIMEOUT).await;
         // 7002 was killed at that time, with the only copy. The forecast has a resolution of one
         // millisecond.
         let since_us = page.attr(&id("doom"), "data-since-us").await.unwrap();
@@ -85,10 +85,10 @@ fn explains_a_disabled_rule_and_an_inevitable_write_loss() {
         assert_eq!(page.count(&id("doomed")).await, 2);
         // Before that point, the page reports whether each action has saved the write.
         page.click(&id("doom-try")).await;
-        act(&page, "7002", "action-restart").await;
-        page.await_there(&with("rescue", &[("data-state", "alone")])).await;
+        act_on_node(&page, "7002", "action-restart").await;
+        page.wait_for(&with("rescue", &[("data-state", "alone")])).await;
         press(&page, "network", "action-heal").await;
         page.click(&id("play")).await;
-        page.await_within(&with("rescue", &[("data-state", "saved")]), STORY).await;
+        page.wait_for_within(&with("rescue", &[("data-state", "saved")]), SCENARIO_TIMEOUT).await;
     });
 }

@@ -16,7 +16,7 @@ use slotscope_tests::{
     process::{Process, wait_for},
     server::{ServerKind, redis_cli},
 };
-use slotscope_tutorial::{Lesson, Screen, load_dir, plain};
+use slotscope_tutorial::{Lesson, Screen, load_dir, plain_text};
 
 use super::{Libraries, NODE_TIMEOUT_MS, PATIENCE};
 
@@ -61,18 +61,18 @@ fn the_lines_of_the_lesson_write_through_a_reshard_and_a_failover() {
     cluster.await_replica_in_sync(successor, PATIENCE);
     let holds_back = |cluster: &mut Cluster, value| {
         let words = ["CONFIG", "SET", "cluster-replica-no-failover", value];
-        assert_eq!(cluster.at(successor).cli(&words).trim(), "OK");
+        assert_eq!(cluster.server(successor).cli(&words).trim(), "OK");
     };
     holds_back(&mut cluster, "yes");
-    cluster.at(first.port).kill();
+    cluster.server(first.port).kill();
     let error = failure(&mut impatient);
     wait_for("the others say CLUSTERDOWN", PATIENCE, || {
-        cluster.at(second.port).cli(&["GET", "foo"]).contains("CLUSTERDOWN").then_some(())
+        cluster.server(second.port).cli(&["GET", "foo"]).contains("CLUSTERDOWN").then_some(())
     });
     holds_back(&mut cluster, "no");
     let announced = "Too many Cluster redirections";
     assert!(error.contains(announced), "{error}");
-    assert!(plain(&screen(&lesson, "patience").told[0]).contains(announced));
+    assert!(plain_text(&screen(&lesson, "patience").paragraphs[0]).contains(announced));
     cluster.await_promotion(successor, PATIENCE);
     await_writes(&mut patient);
 
@@ -99,7 +99,7 @@ fn the_first_mistakes_fail_with_the_words_of_the_lesson() {
     }
 
     // The names in the fields of the task, then those that solve it.
-    let blanks = &screen(&lesson, "keys").deeds[0].blanks;
+    let blanks = &screen(&lesson, "keys").buttons[0].inputs;
     let mset = |at: usize| {
         let [a, b] = [0, 1].map(|blank| &blanks[blank].values[at]);
         format!("await r.mset('{a}', 1, '{b}', 2)")
@@ -116,7 +116,7 @@ fn lesson() -> Lesson {
 }
 
 fn screen<'a>(lesson: &'a Lesson, id: &str) -> &'a Screen {
-    &lesson.screens[lesson.place(id).unwrap()]
+    &lesson.screens[lesson.screen_index(id).unwrap()]
 }
 
 /// The program in one language: its first line names it, and an empty one ends it.
@@ -134,7 +134,12 @@ fn await_writes(programs: &mut [Process]) {
     let before: Vec<usize> = programs.iter().map(written).collect();
     for (program, before) in programs.iter_mut().zip(before) {
         wait_for(&format!("{} writes", program.name()), PATIENCE, || {
-            assert!(program.ended().is_none(), "{} has ended: {}", program.name(), program.log());
+            assert!(
+                program.exit_status().is_none(),
+                "{} has ended: {}",
+                program.name(),
+                program.log()
+            );
             (written(program) > before + WRITES).then_some(())
         });
     }
@@ -142,7 +147,7 @@ fn await_writes(programs: &mut [Process]) {
 
 /// What a program has printed when an error ends it.
 fn failure(program: &mut Process) -> String {
-    let status = wait_for(&format!("{} ends", program.name()), PATIENCE, || program.ended());
+    let status = wait_for(&format!("{} ends", program.name()), PATIENCE, || program.exit_status());
     assert!(!status.success(), "{}", program.log());
     program.log()
 }

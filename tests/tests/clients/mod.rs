@@ -179,7 +179,7 @@ fn work(make: ServerKind, libraries: &Libraries) -> Reports {
 
     enter(&mut workers, "reshard");
     let lines = nodes(&cluster.servers[0]);
-    let masters: Vec<_> = lines.iter().filter(|line| line.is("master")).cloned().collect();
+    let masters: Vec<_> = lines.iter().filter(|line| line.has_flag("master")).cloned().collect();
     let address = format!("127.0.0.1:{}", ports[0]);
     for (from, to) in [(0, 1), (1, 2)] {
         let printed = redis_cli(&[
@@ -207,16 +207,16 @@ fn work(make: ServerKind, libraries: &Libraries) -> Reports {
     enter(&mut workers, "handover");
     let successor = replica(&cluster, &masters[0].id);
     cluster.await_replica_in_sync(successor, PATIENCE);
-    assert_eq!(cluster.at(successor).cli(&["CLUSTER", "FAILOVER"]).trim(), "OK");
+    assert_eq!(cluster.server(successor).cli(&["CLUSTER", "FAILOVER"]).trim(), "OK");
     cluster.await_promotion(successor, PATIENCE);
     work_for(STEADY);
 
     enter(&mut workers, "kill");
     let successor = replica(&cluster, &masters[1].id);
-    cluster.at(masters[1].port).kill();
+    cluster.server(masters[1].port).kill();
     cluster.await_promotion(successor, PATIENCE);
     work_for(STEADY);
-    cluster.at(masters[1].port).restart();
+    cluster.server(masters[1].port).restart();
     cluster.await_agreement(PATIENCE);
     enter(&mut workers, "after");
     work_for(STEADY);

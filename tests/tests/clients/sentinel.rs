@@ -35,7 +35,7 @@ fn libraries_follow_a_failover_of_sentinels() {
     let watched =
         MonitorConfig { master: first, quorum: 2, down_after_ms: 3000, more: String::new() };
     let sentinels = [make; 3].map(|make| Sentinel::start(make, folder.path(), &watched));
-    let content = || sentinels.iter().all(|one| one.is_content(2, 2)).then_some(());
+    let content = || sentinels.iter().all(|one| one.sees_all_healthy(2, 2)).then_some(());
     wait_for("all is well", PATIENCE, content);
 
     let ports: Vec<String> = sentinels.iter().map(|one| one.port.to_string()).collect();

@@ -30,7 +30,7 @@ fn has_all(lab: &Lab) {
 
 fn has(lab: &Lab, keys: usize) {
     wait_for("both copies of all keys", PATIENCE, || {
-        let sizes = lab.ask_all(&["DBSIZE"]);
+        let sizes = lab.query_all(&["DBSIZE"]);
         let all: Option<usize> = sizes.lines().map(|line| line.parse::<usize>().ok()).sum();
         (all == Some(2 * keys)).then_some(())
     });
@@ -38,7 +38,7 @@ fn has(lab: &Lab, keys: usize) {
 
 fn is_ok(lab: &Lab) {
     wait_for("the cluster is ok", PATIENCE, || {
-        lab.does("status").contains("The cluster is ok").then_some(())
+        lab.run("status").contains("The cluster is ok").then_some(())
     });
 }
 
@@ -54,17 +54,17 @@ fn by_hand(lab: &Lab, port: u16, words: &[&str]) {
 #[test]
 fn a_server_started_by_hand_is_known_by_its_folder() {
     let lab = Lab::new();
-    lab.does("start");
+    lab.run("start");
     let port = lab.port;
-    lab.does(&format!("kill {port}"));
+    lab.run(&format!("kill {port}"));
     by_hand(&lab, port, &["redis.conf"]);
-    assert!(lab.does("start").contains(&format!("{port}: runs already")));
-    let (good, said) = lab.types("clean");
+    assert!(lab.run("start").contains(&format!("{port}: runs already")));
+    let (good, said) = lab.try_run("clean");
     assert!(!good && said.contains("nothing was removed"), "{said}");
-    lab.does(&format!("pause {port}"));
-    lab.does(&format!("resume {port}"));
-    assert!(lab.does("stop").contains(&format!("{port}: stopped")));
-    lab.does("clean");
+    lab.run(&format!("pause {port}"));
+    lab.run(&format!("resume {port}"));
+    assert!(lab.run("stop").contains(&format!("{port}: stopped")));
+    lab.run("clean");
 }
 
 /// Servers of the first releases kept a snapshot alone. A master that was killed comes back when its replica has
@@ -79,16 +79,16 @@ fn a_killed_master_without_a_log_does_not_empty_its_replica() {
         let files = ["node.log", "--pidfile", "node.pid", "--bind", "127.0.0.1", "--port", &port];
         by_hand(&lab, port.parse().unwrap(), &[&words[..], &files].concat());
     }
-    lab.does("create");
+    lab.run("create");
     fill(&lab);
     has_all(&lab);
-    lab.does(&format!("kill {}", lab.port + 1));
-    let said = lab.does("start");
+    lab.run(&format!("kill {}", lab.port + 1));
+    let said = lab.run("start");
     assert!(said.contains("has taken over"), "{said}");
     has_all(&lab);
     // And all of them at once, after a snapshot.
-    lab.does("stop");
-    lab.does("start");
+    lab.run("stop");
+    lab.run("start");
     has_all(&lab);
 }
 
@@ -111,11 +111,11 @@ fn the_advice_of_check_keeps_the_whole_copy_of_a_replica() {
 /// master comes back.
 fn repaired(before: fn(&str)) -> Lab {
     let lab = Lab::new();
-    lab.does("start");
-    lab.does("create");
+    lab.run("start");
+    lab.run("create");
     fill(&lab);
     has_all(&lab);
-    lab.does("stop");
+    lab.run("stop");
     let hurt = lab.port + 1;
     let folder = lab.folder().join(hurt.to_string());
     let log = folder.join("appendonlydir/appendonly.aof.1.incr.aof");
@@ -127,7 +127,7 @@ fn repaired(before: fn(&str)) -> Lab {
     bytes[third] = b'?';
     fs::write(&log, &bytes).unwrap();
 
-    let (good, said) = lab.types("start");
+    let (good, said) = lab.try_run("start");
     assert!(!good && said.matches(": ready").count() == 5, "{said}");
     let advice = format!("slotscope check {}", folder.display());
     assert!(said.contains(&format!("{hurt}: did not start")) && said.contains(&advice), "{said}");
@@ -169,9 +169,9 @@ fn with_password(lab: &Lab, line: &str) -> String {
 #[test]
 fn a_password_is_read_from_the_file_or_the_environment() {
     let lab = Lab::new();
-    lab.does("start");
-    lab.does("create");
-    lab.does("stop");
+    lab.run("start");
+    lab.run("create");
+    lab.run("stop");
     let conf = |port: u16| lab.folder().join(format!("{port}/redis.conf"));
     let add = |port: u16, line: &str| {
         let text = fs::read_to_string(conf(port)).unwrap();
@@ -179,23 +179,23 @@ fn a_password_is_read_from_the_file_or_the_environment() {
     };
     // In one file: the others run, its replica cannot follow, and that is said.
     add(lab.port, "requirepass secret");
-    assert_eq!(lab.does("start").matches(": ready").count(), 6);
+    assert_eq!(lab.run("start").matches(": ready").count(), 6);
     let why = format!("{} cannot copy {}, which wants a password", lab.port + 3, lab.port);
-    wait_for("the cause is told", PATIENCE, || lab.does("status").contains(&why).then_some(()));
-    lab.does("stop");
+    wait_for("the cause is told", PATIENCE, || lab.run("status").contains(&why).then_some(()));
+    lab.run("stop");
     // Everywhere.
     (lab.port + 1..lab.port + 6).for_each(|port| add(port, "requirepass secret"));
     (lab.port..lab.port + 6).for_each(|port| add(port, "masterauth secret"));
-    lab.does("start");
+    lab.run("start");
     is_ok(&lab);
-    assert_eq!(lab.does("call PING").matches("PONG").count(), 6);
+    assert_eq!(lab.run("call PING").matches("PONG").count(), 6);
 
     // Set while it runs, so that no file has it.
     for port in lab.port..lab.port + 6 {
         let text = fs::read_to_string(conf(port)).unwrap();
         fs::write(conf(port), text.replace("requirepass secret\n", "")).unwrap();
     }
-    let status = lab.does("status");
+    let status = lab.run("status");
     assert!(
         status.contains("A password is needed") && status.contains("REDISCLI_AUTH"),
         "{status}"
@@ -204,35 +204,35 @@ fn a_password_is_read_from_the_file_or_the_environment() {
     let mut command = Command::new(paths::slotscope());
     let port = lab.port.to_string();
     command.args(["consistency-test", "127.0.0.1", &port]).env("REDISCLI_AUTH", "secret");
-    let application: Process = lab.runs("consistency", &mut command);
+    let application: Process = lab.spawn("consistency", &mut command);
     wait_for("it writes", PATIENCE, || application.log().contains("W (0 err)").then_some(()));
 }
 
 #[test]
 fn more_or_fewer_nodes_than_there_are() {
     let lab = Lab::with_ports(8);
-    lab.does("start");
-    lab.does("create");
+    lab.run("start");
+    lab.run("create");
     fill(&lab);
-    let fewer = lab.does("start --nodes 3");
+    let fewer = lab.run("start --nodes 3");
     assert!(
         fewer.contains("create-cluster status") && !fewer.contains("create-cluster create"),
         "{fewer}"
     );
-    let more = lab.does("start --nodes 8");
+    let more = lab.run("start --nodes 8");
     let invited = format!("add-node 127.0.0.1:{} 127.0.0.1:", lab.port + 6);
     assert!(more.contains(&invited) && !more.contains("clean"), "{more}");
-    let status = lab.does("status");
+    let status = lab.run("status");
     assert!(status.contains("The cluster is ok") && status.contains(&invited), "{status}");
-    assert!(lab.does("create").contains(&invited));
+    assert!(lab.run("create").contains(&invited));
     has_all(&lab);
 }
 
 #[test]
 fn three_nodes_are_a_cluster_without_replicas() {
     let lab = Lab::new();
-    assert!(lab.does("start --nodes 3").contains("create-cluster create"));
-    let made = lab.does("create");
+    assert!(lab.run("start --nodes 3").contains("create-cluster create"));
+    let made = lab.run("create");
     assert!(made.contains("All 16384 slots covered"), "{made}");
 }
 
@@ -240,13 +240,13 @@ fn three_nodes_are_a_cluster_without_replicas() {
 #[test]
 fn lines_of_the_first_release_run() {
     let lab = Lab::new();
-    lab.does("start --nodes 6 --replicas 1 --node-timeout 2500");
+    lab.run("start --nodes 6 --replicas 1 --node-timeout 2500");
     assert_eq!(
         ask(lab.port, &["CONFIG", "GET", "cluster-node-timeout"]),
         "cluster-node-timeout\n2500"
     );
-    lab.does("create --nodes 6 --replicas 1 --node-timeout 2500");
-    lab.does("status --nodes 6 --replicas 1 --node-timeout 2500");
+    lab.run("create --nodes 6 --replicas 1 --node-timeout 2500");
+    lab.run("status --nodes 6 --replicas 1 --node-timeout 2500");
     let mut command = Command::new(paths::slotscope());
     let port = (lab.port + 3).to_string();
     let output =
@@ -273,7 +273,7 @@ fn create_joins_servers_that_were_started_by_hand() {
         assert!(command.args(["--daemonize", "yes"]).status().unwrap().success());
         wait_for("it answers", PATIENCE, || (ask(port, &["PING"]) == "PONG").then_some(()));
     }
-    let (good, made) = lab.types("create");
+    let (good, made) = lab.try_run("create");
     for port in lab.port..lab.port + 3 {
         ask(port, &["SHUTDOWN", "NOSAVE"]);
     }
@@ -284,10 +284,10 @@ fn create_joins_servers_that_were_started_by_hand() {
 #[test]
 fn a_full_disk_is_not_ok() {
     let lab = Lab::new();
-    lab.does("start");
-    lab.does("create");
+    lab.run("start");
+    lab.run("create");
     let port = lab.port + 1;
-    lab.does(&format!("kill {port}"));
+    lab.run(&format!("kill {port}"));
     let mut command = Command::new("sh");
     // Without a handler the kernel would end a process that writes too much.
     command.args(["-c", "trap '' XFSZ; ulimit -S -f 400; exec \"$@\"", "sh"]);
@@ -300,6 +300,6 @@ fn a_full_disk_is_not_ok() {
     let write = |n: u32| ask(port, &["SET", &format!("{{g}}{n}"), &value]);
     assert!((0..100).any(|n| write(n).contains("MISCONF")), "its file cannot hold them");
     let why = format!("{port} cannot write its append only file");
-    wait_for("the cause is told", PATIENCE, || lab.does("status").contains(&why).then_some(()));
-    assert!(!lab.does("status").contains("The cluster is ok"));
+    wait_for("the cause is told", PATIENCE, || lab.run("status").contains(&why).then_some(()));
+    assert!(!lab.run("status").contains("The cluster is ok"));
 }

@@ -24,7 +24,7 @@ fn ask(port: u16, words: &[&str]) -> String {
 }
 
 fn refuses(lab: &Lab, line: &str, why: &str) {
-    let (good, output) = lab.types(line);
+    let (good, output) = lab.try_run(line);
     assert!(!good && output.contains(why), "{line}: {output}");
 }
 
@@ -33,9 +33,9 @@ fn come_and_go(program: &str) {
     let [first, second, third, fourth, .., master, replica, spare] =
         std::array::from_fn::<u16, 9, _>(|at| lab.port + u16::try_from(at).unwrap());
     // Nobody is to fail over because the machine is busy.
-    lab.does(&format!("start --node-timeout 5000 {program}"));
+    lab.run(&format!("start --node-timeout 5000 {program}"));
     refuses(&lab, "add", "no cluster is running");
-    lab.does("create");
+    lab.run("create");
     let (entry, count) = (first.to_string(), KEYS.to_string());
     let fill = format!("seq {count} | sed 's/.*/SET & x/' | redis-cli -c -p {entry}");
     assert!(
@@ -49,7 +49,7 @@ fn come_and_go(program: &str) {
     refuses(&lab, &format!("add --of {first} --program no-such-server"), "cannot run");
     assert!(!lab.folder().join(master.to_string()).exists(), "nothing is left of that");
 
-    let added = lab.does("add --slots 150");
+    let added = lab.run("add --slots 150");
     assert!(added.contains(&format!("{replica} is a replica of {master}")), "{added}");
     assert_ne!(ask(master, &["DBSIZE"]), "0", "keys came with the slots");
     let same = |words: &[&str]| ask(master, words) == ask(first, words);
@@ -57,34 +57,34 @@ fn come_and_go(program: &str) {
     let program_of =
         |port: u16| fs::read_to_string(lab.folder().join(format!("{port}/program"))).ok();
     assert_eq!(program_of(master), program_of(first));
-    lab.does(&format!("add --of {second}"));
+    lab.run(&format!("add --of {second}"));
     assert!(ask(spare, &["ROLE"]).contains(&format!("\n{second}\nconnected")));
 
     let old = ask(third, &["CLUSTER", "MYID"]);
-    lab.does(&format!("remove {spare}"));
-    lab.does(&format!("kill {third}"));
+    lab.run(&format!("remove {spare}"));
+    lab.run(&format!("kill {third}"));
     refuses(&lab, "add", &format!("{third} does not answer"));
-    lab.does(&format!("replace {third}"));
+    lab.run(&format!("replace {third}"));
     assert!(ask(third, &["ROLE"]).starts_with("slave"));
 
-    assert!(lab.does(&format!("remove {master}")).contains(&format!("Its replica {replica}")));
-    lab.does(&format!("remove {replica}"));
+    assert!(lab.run(&format!("remove {master}")).contains(&format!("Its replica {replica}")));
+    lab.run(&format!("remove {replica}"));
     assert!(
         [master, replica, spare].iter().all(|port| !lab.folder().join(port.to_string()).exists())
     );
-    let known = lab.ask_all(&["CLUSTER", "NODES"]);
+    let known = lab.query_all(&["CLUSTER", "NODES"]);
     assert!(!known.contains(&old) && known.matches('@').count() == 6 * 6, "{known}");
     wait_for("both copies of all keys", PATIENCE, || {
-        let sizes = lab.ask_all(&["DBSIZE"]);
+        let sizes = lab.query_all(&["DBSIZE"]);
         (sizes.lines().map(|line| line.parse().unwrap_or(0)).sum::<usize>() == 2 * KEYS)
             .then_some(())
     });
-    assert!(lab.does("status --lang zh").contains("集群正常"));
+    assert!(lab.run("status --lang zh").contains("集群正常"));
 
     // The only copies of these keys are in the files of two that are down.
     let its = ask(third, &["INFO", "replication"]);
     let successor = its.lines().find_map(|line| line.strip_prefix("master_port:")).unwrap().trim();
-    lab.does(&format!("kill {third} {successor}"));
+    lab.run(&format!("kill {third} {successor}"));
     for line in [format!("replace {successor}"), format!("remove {third}")] {
         refuses(&lab, &line, "nothing was changed");
     }

@@ -15,18 +15,18 @@ fn a_program_that_is_a_symlink_is_run_by_its_own_name() {
     symlink(&target, &link).unwrap();
 
     let lab = Lab::with_ports(3);
-    let output = lab.does(&format!("start --nodes 3 --program {}", link.display()));
+    let output = lab.run(&format!("start --nodes 3 --program {}", link.display()));
     assert!(output.contains("Next: slotscope create-cluster create"), "{output}");
     // A paused server cannot be asked, so it has to be recognised by its process.
-    lab.does(&format!("pause {}", lab.port));
-    lab.does(&format!("resume {}", lab.port));
-    assert_eq!(lab.does("stop").matches(": stopped").count(), 3);
+    lab.run(&format!("pause {}", lab.port));
+    lab.run(&format!("resume {}", lab.port));
+    assert_eq!(lab.run("stop").matches(": stopped").count(), 3);
 }
 
 #[test]
 fn no_next_step_is_suggested_after_a_start_that_failed() {
     let lab = Lab::with_ports(3);
-    let (good, output) = lab.types("start --nodes 3 --program false");
+    let (good, output) = lab.try_run("start --nodes 3 --program false");
     assert!(!good && output.contains(&lab.port.to_string()), "{output}");
     assert!(!output.contains("Next:"), "{output}");
 }

@@ -85,9 +85,9 @@ impl Sample {
         let total: usize =
             self.masters.iter().map(|(_, keys, _)| keys.parse::<usize>().unwrap()).sum();
         wait_for(&format!("{}, {how}: both copies of all keys", self.name), PATIENCE, || {
-            let sizes = self.lab.ask_all(&["DBSIZE"]);
+            let sizes = self.lab.query_all(&["DBSIZE"]);
             let all: Option<usize> = sizes.lines().map(|line| line.parse::<usize>().ok()).sum();
-            let states = self.lab.ask_all(&["CLUSTER", "INFO"]);
+            let states = self.lab.query_all(&["CLUSTER", "INFO"]);
             (all == Some(2 * total) && states.matches("cluster_state:ok").count() == 6)
                 .then_some(())
         });
@@ -117,14 +117,14 @@ fn old_folders_open_with_start() {
     for release in all() {
         let sample = Sample::open(&release);
         for how in ["start", "started again"] {
-            assert!(sample.lab.does("start").contains("Next: slotscope create-cluster status"));
+            assert!(sample.lab.run("start").contains("Next: slotscope create-cluster status"));
             sample.assert_complete(how);
-            let status = sample.lab.does("status");
+            let status = sample.lab.run("status");
             assert!(status.contains("The cluster is ok"), "{status}");
-            sample.lab.does("stop");
+            sample.lab.run("stop");
         }
-        assert!(sample.lab.does("logs --all").contains("Slotscope is starting"));
-        sample.lab.does("clean");
+        assert!(sample.lab.run("logs --all").contains("Slotscope is starting"));
+        sample.lab.run("clean");
         assert!(!sample.lab.folder().exists(), "nothing is left");
     }
 }
@@ -135,11 +135,11 @@ fn old_folders_open_with_restart() {
     for release in all() {
         let sample = Sample::open(&release);
         for port in (sample.lab.port..sample.lab.port + NODES).rev() {
-            sample.lab.does(&format!("restart {port}"));
+            sample.lab.run(&format!("restart {port}"));
         }
         sample.assert_complete("restart");
         for port in sample.lab.port..sample.lab.port + NODES {
-            sample.lab.does(&format!("restart {port}"));
+            sample.lab.run(&format!("restart {port}"));
         }
         sample.assert_complete("restarted while the others run");
     }
@@ -168,7 +168,7 @@ fn old_folders_open_with_server() {
             sample.assert_complete(how);
             for server in &mut servers {
                 server.signal("TERM");
-                wait_for("it ends", PATIENCE, || server.ended());
+                wait_for("it ends", PATIENCE, || server.exit_status());
             }
         }
     }
@@ -203,8 +203,8 @@ fn keep_this_release() {
     let release = paths::root().join("tests/data/releases").join(commit);
     assert!(!release.exists(), "{} is kept already", release.display());
     let lab = Lab::new();
-    lab.does("start");
-    lab.does("create");
+    lab.run("start");
+    lab.run("create");
     fill(&lab);
     let mut keys = String::new();
     for port in lab.port..lab.port + NODES / 2 {
@@ -212,7 +212,7 @@ fn keep_this_release() {
         let (count, digest) = (ask(&["DBSIZE"]), ask(&["DEBUG", "DIGEST"]));
         keys.push_str(&format!("{port} {} {}\n", count.trim(), digest.trim()));
     }
-    lab.does("stop");
+    lab.run("stop");
     for port in lab.port..lab.port + NODES {
         let port = port.to_string();
         copy(&lab.folder().join(&port), &release.join("slotscope-cluster").join(&port), &|text| {

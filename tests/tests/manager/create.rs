@@ -72,6 +72,6 @@ fn an_interrupted_create_can_be_run_again() {
             let line = lines.iter().find(|line| line.port == server.port).unwrap();
             assert_eq!(line.slots, [range.join("-")], "{output}");
         }
-        assert_eq!(lines.iter().filter(|line| line.is("slave")).count(), 3, "{output}");
+        assert_eq!(lines.iter().filter(|line| line.has_flag("slave")).count(), 3, "{output}");
     }
 }

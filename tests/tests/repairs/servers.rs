@@ -158,7 +158,7 @@ impl Servers {
         let mut shell = self.shell(&format!("exec {line}"));
         let mut process = Process::spawn(name, &mut shell, self.folder.path());
         wait_for("the server answers or ends", PATIENCE, || {
-            (wire::report(port, &["PING"]).contains("PONG") || process.ended().is_some())
+            (wire::query_once(port, &["PING"]).contains("PONG") || process.exit_status().is_some())
                 .then_some(())
         });
         process
@@ -182,7 +182,7 @@ impl Servers {
     }
 
     pub fn is_running(&mut self, n: usize) -> bool {
-        self.nodes[n].process.as_mut().is_some_and(|process| process.ended().is_none())
+        self.nodes[n].process.as_mut().is_some_and(|process| process.exit_status().is_none())
     }
 
     pub fn kill(&mut self, n: usize) {
@@ -223,7 +223,7 @@ impl Servers {
 
     /// The answer to a command whose words hold no blanks; empty if the server is not running.
     pub fn ask(&self, n: usize, command: &str) -> String {
-        wire::report(self.nodes[n].port, &command.split(' ').collect::<Vec<_>>())
+        wire::query_once(self.nodes[n].port, &command.split(' ').collect::<Vec<_>>())
     }
 
     /// Sends a command that must succeed.
@@ -268,7 +268,7 @@ impl Servers {
         let write = |number| {
             let (key, value) = (format!("{{{tag}}}:{number}"), format!("value-{number}"));
             wait_for("the write is accepted", PATIENCE, || {
-                wire.ask(&["SET", &key, &value]).contains("OK").then_some(())
+                wire.query(&["SET", &key, &value]).contains("OK").then_some(())
             });
             self.expected.insert(key.clone(), value);
             key
@@ -356,7 +356,7 @@ impl Servers {
         let mut wires: Vec<Wire> =
             masters.iter().map(|&n| Wire::open(self.nodes[n].port)).collect();
         let is_lost = |(key, value): &(&String, &String)| {
-            !wires.iter_mut().any(|wire| wire.ask(&["GET", key]) == **value)
+            !wires.iter_mut().any(|wire| wire.query(&["GET", key]) == **value)
         };
         let lost: Vec<_> = self.expected.iter().filter(is_lost).collect();
         assert!(lost.is_empty(), "{} keys are lost, such as {:?}", lost.len(), lost[0]);

@@ -44,8 +44,8 @@ pub fn moves_were_abandoned(make: ServerKind) {
         .with("slot", slot)
         .stops_at("migrate", "delete the wrong one");
     let mut target = Wire::open(servers.nodes[1].port);
-    target.ask(&["ASKING"]);
-    assert!(target.ask(&["DEL", &moved[0]]).ends_with('1'));
+    target.query(&["ASKING"]);
+    assert!(target.query(&["DEL", &moved[0]]).ends_with('1'));
     servers.follow("close-slot", &MOVE).with("slot", slot).from("migrate").completes();
     servers.assert_healthy();
 }

@@ -90,7 +90,7 @@ fn a_link_called_redis_sentinel_is_one() {
         let mut command = Command::new(paths::slotscope());
         let _process = Process::spawn("sentinel", command.arg0(name).arg(file), folder.path());
         let role = wait_for("it answers", PATIENCE, || {
-            Some(wire::report(port, &["ROLE"])).filter(|role| !role.is_empty())
+            Some(wire::query_once(port, &["ROLE"])).filter(|role| !role.is_empty())
         });
         assert_eq!(role.lines().nth(1), Some("sentinel"), "{name}");
     }
@@ -117,11 +117,11 @@ fn a_sentinel_answers_as_a_real_one() {
         &["SENTINEL", "CONFIG", "GET", "*"],
         &["SENTINEL", "DEBUG"],
     ] {
-        assert_eq!(names(ours.ask(words)), names(theirs.ask(words)), "{words:?}");
+        assert_eq!(names(ours.cli(words)), names(theirs.cli(words)), "{words:?}");
     }
     for line in ANSWERS.lines().map(str::trim).filter(|line| !line.is_empty()) {
         let words: Vec<&str> = line.split(' ').collect();
-        assert_eq!(ours.ask(&words), theirs.ask(&words), "{line}");
+        assert_eq!(ours.cli(&words), theirs.cli(&words), "{line}");
     }
 }
 

@@ -100,7 +100,7 @@ impl Deployment {
         );
         fs::write(folder.join("sentinel.conf"), text).unwrap();
         let process = self.spawn(make, &folder);
-        Sentinel { make, port, folder, process }
+        Sentinel { kind: make, port, folder, process }
     }
 
     fn spawn(&self, make: ServerKind, folder: &Path) -> Process {
@@ -115,14 +115,14 @@ impl Deployment {
     fn restart(&self, sentinels: &mut [Sentinel]) {
         for one in sentinels {
             one.process.kill();
-            one.process = self.spawn(one.make, &one.folder);
+            one.process = self.spawn(one.kind, &one.folder);
         }
     }
 }
 
 /// What all of them say of the master, if they say the same.
 fn named(sentinels: &[Sentinel]) -> Option<String> {
-    let output = |one: &Sentinel| one.ask(&["SENTINEL", "get-master-addr-by-name", "master"]);
+    let output = |one: &Sentinel| one.cli(&["SENTINEL", "get-master-addr-by-name", "master"]);
     let first = output(&sentinels[0]);
     sentinels.iter().all(|one| output(one) == first).then_some(first)
 }
@@ -142,7 +142,9 @@ fn a_master_moves_behind_its_name_and_is_replaced_later() {
     assert!(replicas.iter().all(|replica| follow(replica).trim() == "OK"));
     let mut sentinels = [ours, theirs, ours].map(|make| deployment.sentinel(make, first));
     let at_rest = |sentinels: &[Sentinel], what: &str| {
-        wait_for(what, PATIENCE, || sentinels.iter().all(|one| one.is_content(2, 2)).then_some(()));
+        wait_for(what, PATIENCE, || {
+            sentinels.iter().all(|one| one.sees_all_healthy(2, 2)).then_some(())
+        });
     };
     at_rest(&sentinels, "all know all");
     let address = format!("first\n{first}\n");
@@ -162,7 +164,7 @@ fn a_master_moves_behind_its_name_and_is_replaced_later() {
     assert_eq!(sentinels[0].field("config-epoch").as_deref(), Some("0"), "nobody replaced it");
 
     for one in &sentinels {
-        let output = one.ask(&["SENTINEL", "SET", "master", "down-after-milliseconds", "1000"]);
+        let output = one.cli(&["SENTINEL", "SET", "master", "down-after-milliseconds", "1000"]);
         assert_eq!(output.trim(), "OK");
     }
     master.process.kill();
@@ -199,7 +201,7 @@ fn a_name_in_the_file_outlives_what_is_written_to_it() {
     };
     let set = ["SENTINEL", "CONFIG", "SET", "announce-hostnames", "no"];
     wait_for("it takes the order", PATIENCE, || {
-        (sentinels[0].ask(&set).trim() == "OK").then_some(())
+        (sentinels[0].cli(&set).trim() == "OK").then_some(())
     });
     is_told(&sentinels, "127.0.0.1");
     master.process.kill();

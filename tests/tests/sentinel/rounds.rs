@@ -84,7 +84,7 @@ impl Deployment {
             let sentinel = Sentinel::start(make, folder, &watched);
             relay.relay(announced, sentinel.port);
             // An old master is told to copy the new one after ten seconds; here after two or three.
-            let output = sentinel.ask(&[
+            let output = sentinel.cli(&[
                 "SENTINEL",
                 "DEBUG",
                 "info-period",
@@ -102,7 +102,7 @@ impl Deployment {
     /// Waits until every sentinel sees all servers and sentinels as healthy.
     fn await_healthy(&self) {
         wait_for("everybody is content", PATIENCE, || {
-            self.sentinels.iter().all(|one| one.is_content(2, 2)).then_some(())
+            self.sentinels.iter().all(|one| one.sees_all_healthy(2, 2)).then_some(())
         });
     }
 
@@ -149,13 +149,13 @@ impl Deployment {
                 self.relay.isolate(old.port, &before.to_string());
                 if with_company {
                     let one = &self.sentinels[chosen];
-                    let id = one.ask(&["SENTINEL", "MYID"]);
+                    let id = one.cli(&["SENTINEL", "MYID"]);
                     self.relay.isolate(one.port, &id[..8]);
                     judges.retain(|judge| *judge != chosen);
                 }
             }
             Fault::Order => {
-                let output = self.sentinels[chosen].ask(&["SENTINEL", "FAILOVER", "master"]);
+                let output = self.sentinels[chosen].cli(&["SENTINEL", "FAILOVER", "master"]);
                 assert_eq!(output.trim(), "OK");
             }
         }

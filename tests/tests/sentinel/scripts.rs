@@ -43,8 +43,8 @@ fn told(make: ServerKind) -> BTreeSet<String> {
         moved.display()
     );
     let watcher = Sentinel::start(make, folder.path(), &watched);
-    wait_for("all is well", PATIENCE, || watcher.is_content(2, 0).then_some(()));
-    let id = watcher.ask(&["SENTINEL", "MYID"]).trim().to_owned();
+    wait_for("all is well", PATIENCE, || watcher.sees_all_healthy(2, 0).then_some(()));
+    let id = watcher.cli(&["SENTINEL", "MYID"]).trim().to_owned();
     let old = servers[0].port;
     servers[0].kill();
     wait_for("the last warning of the failover", PATIENCE, || {
@@ -52,7 +52,7 @@ fn told(make: ServerKind) -> BTreeSet<String> {
     });
     // Scripts run beside each other: that of an earlier warning may end later.
     wait_for("all scripts have ended", PATIENCE, || {
-        (wire::report(watcher.port, &["SENTINEL", "PENDING-SCRIPTS"]) == "*0").then_some(())
+        (wire::query_once(watcher.port, &["SENTINEL", "PENDING-SCRIPTS"]) == "*0").then_some(())
     });
     let new = watcher.master().unwrap();
     let lines = said(&notified).into_iter().chain(said(&moved));
@@ -82,11 +82,11 @@ fn scripts_that_fail_are_tried_again() {
     let watcher = Sentinel::start(ServerKind::under_test(), folder.path(), &watched);
     let set = |what: &Path| {
         let path = what.display().to_string();
-        let said = watcher.ask(&["SENTINEL", "SET", "master", "notification-script", &path]);
+        let said = watcher.cli(&["SENTINEL", "SET", "master", "notification-script", &path]);
         assert_eq!(said.trim(), "OK");
     };
     for (name, ms) in [("script-retry-delay", "1"), ("script-max-runtime", "300")] {
-        assert_eq!(watcher.ask(&["SENTINEL", "DEBUG", name, ms]).trim(), "OK");
+        assert_eq!(watcher.cli(&["SENTINEL", "DEBUG", name, ms]).trim(), "OK");
     }
     // The change itself is the first warning that a new script hears of.
     let failing = script(folder.path(), "fails", "echo $1 >> $said; exit 1");
@@ -101,7 +101,7 @@ fn scripts_that_fail_are_tried_again() {
     set(&slow);
     wait_for("it is killed, and tried again", PATIENCE, || (said(&slow).len() > 1).then_some(()));
     assert!(log().contains(&format!("-script-timeout {}", slow.display())));
-    let pending = watcher.ask(&["SENTINEL", "PENDING-SCRIPTS"]);
+    let pending = watcher.cli(&["SENTINEL", "PENDING-SCRIPTS"]);
     assert!(pending.starts_with("argv\n") && pending.contains("retry-num"), "{pending}");
 }
 
@@ -142,7 +142,7 @@ fn scripts_are_validated_when_set() {
         let mut watched = watched(1, 1);
         watched.more = "sentinel deny-scripts-reconfig no\n".into();
         let mut watcher = Sentinel::start(make, folder.path(), &watched);
-        let set = |words: &[&str]| watcher.ask(&[&["SENTINEL", "SET", "master"], words].concat());
+        let set = |words: &[&str]| watcher.cli(&[&["SENTINEL", "SET", "master"], words].concat());
         let said = [
             set(&["notification-script", "/nowhere"]),
             set(&["quorum", "3", "client-reconfig-script", "/nowhere"]),

@@ -13,7 +13,7 @@ use regex_lite::Regex;
 use slotscope_tutorial::{Lang, repairs};
 
 use self::passages::{Kind, Passage};
-use super::{File, files, none_of, root};
+use super::{File, assert_none, files, root};
 
 const DECLARATIONS: &str = "tests/data/not-advice.txt";
 
@@ -154,7 +154,7 @@ fn violations(files: &[File], declarations: &[Declaration]) -> Vec<String> {
 #[test]
 fn advice_that_can_lose_data_refers_to_the_catalogue() {
     let declared = declarations(&fs::read_to_string(root().join(DECLARATIONS)).unwrap());
-    none_of(
+    assert_none(
         "refer to a repair procedure (docs/writing-diagnoses.md, \"Repair procedures\")",
         &violations(&files(""), &declared),
     );

@@ -1,6 +1,6 @@
 //! Links and paths in the documents exist.
 
-use super::{File, files, line_of, listed, none_of, places, root};
+use super::{File, assert_none, files, find_word, line_of, root, tracked_paths};
 
 /// Every relative link in a Markdown file leads somewhere.
 #[test]
@@ -25,7 +25,7 @@ fn links_lead_somewhere() {
             }
         }
     }
-    none_of("a link leads nowhere", &found);
+    assert_none("a link leads nowhere", &found);
 }
 
 /// The documents; lessons are for learners, and name files of theirs.
@@ -40,7 +40,7 @@ fn documents() -> Vec<File> {
 fn paths_in_backticks_are_there() {
     // What is built, or made by a reader.
     const MADE: [&str; 4] = ["web/dist", "target/", "lessons/NN-name/", "lessons/90-example/"];
-    let list = listed();
+    let list = tracked_paths();
     let paths: Vec<Vec<&str>> = list.lines().map(|path| path.split('/').collect()).collect();
     let is_there = |path: &str| {
         let wanted: Vec<&str> = path.trim_end_matches('/').split('/').collect();
@@ -67,7 +67,7 @@ fn paths_in_backticks_are_there() {
             at += part.len() + 1;
         }
     }
-    none_of("a path leads nowhere", &found);
+    assert_none("a path leads nowhere", &found);
 }
 
 /// `docs/differences.md` links to every file with a `Differs from Redis` comment.
@@ -75,7 +75,7 @@ fn paths_in_backticks_are_there() {
 fn differences_are_on_their_page() {
     let page = &files("docs/differences.md")[0].text;
     let differs = |file: &File| {
-        let mut said = places(&file.text, "Differs from Redis").into_iter();
+        let mut said = find_word(&file.text, "Differs from Redis").into_iter();
         said.any(|at| !file.text[at..].starts_with("Differs from Redis: nothing"))
     };
     let mut all = files(".rs");
@@ -86,5 +86,5 @@ fn differences_are_on_their_page() {
         .filter(|file| !page.contains(&link(file)))
         .map(|file| file.path.clone())
         .collect();
-    none_of("docs/differences.md does not lead to", &found);
+    assert_none("docs/differences.md does not lead to", &found);
 }

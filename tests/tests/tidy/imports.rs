@@ -5,7 +5,7 @@ use std::{
     fs,
 };
 
-use super::{files, is_test_file, module_name, none_of, root, syntax};
+use super::{assert_none, files, is_test_file, module_name, root, syntax};
 
 const CRATES: [&str; 6] = ["core", "native", "tutorial", "web", "xtask", "xtask/bundler"];
 
@@ -93,7 +93,7 @@ fn top_level_modules_form_no_circle() {
         let circle = circular(edges.filter(|(from, to)| from != to).collect());
         found.extend(circle.iter().map(|edge| format!("{folder}: {edge}")));
     }
-    none_of("modules import each other", &found);
+    assert_none("modules import each other", &found);
 }
 
 /// The layer of each module that a file of core declares below a `// Layer n:` comment.
@@ -129,7 +129,7 @@ fn core_imports_only_from_lower_layers() {
     let found = imports.iter().filter(is_upward);
     let found: Vec<_> =
         found.map(|it| format!("{}: {}", it.location, it.path.join("::"))).collect();
-    none_of("core imports from a higher layer", &found);
+    assert_none("core imports from a higher layer", &found);
 }
 
 /// Where `folder` names `path` outside of the `allowed` folders of its `src`.
@@ -149,9 +149,9 @@ fn only_the_platform_modules_touch_the_system() {
     // `platform::fs::rename` waits for Windows to release the file.
     let system = ["rustix", "windows_sys", "sysinfo", "fs::rename"];
     let found = named_outside("native", &system, &["platform", "commands/drill/real"]);
-    none_of("only native/src/platform differs between systems", &found);
+    assert_none("only native/src/platform differs between systems", &found);
     let found = named_outside("web", &["web_sys"], &["platform", "paint"]);
-    none_of("only platform and paint touch the browser", &found);
+    assert_none("only platform and paint touch the browser", &found);
 }
 
 #[test]
@@ -162,5 +162,5 @@ fn only_drivers_match_effects() {
     let (inside, outside): (Vec<_>, Vec<_>) =
         matched.partition(|location| drivers.iter().any(|driver| location.starts_with(driver)));
     assert!(!inside.is_empty(), "no driver matches an effect");
-    none_of("an effect is matched outside of the drivers", &outside);
+    assert_none("an effect is matched outside of the drivers", &outside);
 }

@@ -129,12 +129,12 @@ impl ReturningUser<'_> {
         let name = format!("line-{}", fs::read_dir(self.folder).unwrap().count());
         let mut process = Process::spawn(&name, &mut self.command(&typed), self.folder);
         wait_for(&typed, PATIENCE, || {
-            assert_eq!(process.ended(), None, "{typed}: {}", process.log());
+            assert_eq!(process.exit_status(), None, "{typed}: {}", process.log());
             let log = process.log();
             (!log.is_empty() && expected.iter().all(|text| log.contains(text))).then_some(())
         });
         process.signal("TERM");
-        wait_for("it ends", PATIENCE, || process.ended());
+        wait_for("it ends", PATIENCE, || process.exit_status());
     }
 }
 

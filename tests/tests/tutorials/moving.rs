@@ -6,7 +6,7 @@ use slotscope_tests::{
     ports,
     process::{Process, wait_for},
     server::{Server, ServerKind},
-    typing::{PATIENCE, TutorialShell},
+    tutorial_shell::{TIMEOUT, TutorialShell},
 };
 
 use super::story;
@@ -50,15 +50,15 @@ fn ask(port: u16, line: &str) -> String {
 
 /// `--cluster import` from a running instance of either make.
 pub fn import(tutorial: &mut TutorialShell) {
-    for (part, make) in [tutorial.make, ServerKind::Redis].into_iter().enumerate() {
-        let below = tutorial.below().join(format!("source-{part}"));
+    for (part, make) in [tutorial.kind, ServerKind::Redis].into_iter().enumerate() {
+        let below = tutorial.temp_dir().join(format!("source-{part}"));
         fs::create_dir(&below).unwrap();
-        let source = Server::start(make, tutorial.ours(6379), &below, &[]);
+        let source = Server::start(make, tutorial.real_port(6379), &below, &[]);
         let values = fill(source.port, 100 + part);
-        tutorial.types("import", &[]);
+        tutorial.run("import", &[]);
         assert_eq!(source.cli(&["DBSIZE"]).trim(), "0", "keys stayed in the source");
         for (read, value) in values {
-            assert_eq!(ask(tutorial.ours(7000), &read), value, "{read}");
+            assert_eq!(ask(tutorial.real_port(7000), &read), value, "{read}");
         }
     }
     story::await_healthy(tutorial, tutorial.nodes.len());
@@ -74,18 +74,18 @@ pub fn move_in(tutorial: &mut TutorialShell) {
     }
     // One of ours, one of the reference, and one from before version 7: a single file.
     let mut values = BTreeMap::new();
-    let kept = tutorial.below().join("aof");
+    let kept = tutorial.temp_dir().join("aof");
     for (part, make) in
-        [tutorial.make, ServerKind::Redis, ServerKind::Redis].into_iter().enumerate()
+        [tutorial.kind, ServerKind::Redis, ServerKind::Redis].into_iter().enumerate()
     {
-        let below = tutorial.below().join(format!("old-{part}"));
+        let below = tutorial.temp_dir().join(format!("old-{part}"));
         fs::create_dir(&below).unwrap();
         let old = Server::start(make, ports::free(), &below, &["--appendonly", "yes"]);
         values.extend(fill(old.port, part));
         let row = tutorial.row("rewrite of the old instances");
         let shown = old.cli(&[&row.commands[0]]);
-        slotscope_tests::table::assert_seen(&row.step, &shown, &row.seen);
-        wait_for("the file is written", PATIENCE, || {
+        slotscope_tests::table::assert_contains_in_order(&row.step, &shown, &row.expected);
+        wait_for("the file is written", TIMEOUT, || {
             let is_over = old.info("aof_rewrite_in_progress")? == "0"
                 && old.info("aof_rewrite_scheduled")? == "0";
             (is_over && old.info("aof_last_bgrewrite_status")? == "ok").then_some(())
@@ -102,7 +102,7 @@ pub fn move_in(tutorial: &mut TutorialShell) {
     let ports: [u16; 3] = [7000, 7001, 7002];
     for port in ports {
         story::prepare_folder(tutorial, port);
-        tutorial.starts("start", port);
+        tutorial.start_node("start", port);
     }
     let all = "127.0.0.1:7000 127.0.0.1:7001 127.0.0.1:7002";
     let shown = tutorial.shell(&format!("redis-cli --cluster create {all} --cluster-yes"), "");
@@ -111,14 +111,14 @@ pub fn move_in(tutorial: &mut TutorialShell) {
     for (part, port) in ports.into_iter().enumerate() {
         let node: &mut Process = tutorial.nodes.get_mut(&port).unwrap();
         node.signal("TERM");
-        wait_for("it stops", PATIENCE, || node.ended());
+        wait_for("it stops", TIMEOUT, || node.exit_status());
         let folder = tutorial.folder.join(port.to_string());
         fs::remove_dir_all(folder.join("appendonlydir")).unwrap();
         let kept = kept.join(format!("aof-{part}"));
         copy(&kept, &folder);
     }
     for port in ports {
-        tutorial.starts_again(port);
+        tutorial.restart_node(port);
         drop(
             tutorial.await_log(
                 port,
@@ -126,15 +126,15 @@ pub fn move_in(tutorial: &mut TutorialShell) {
             ),
         );
     }
-    wait_for("they serve", PATIENCE, || {
+    wait_for("they serve", TIMEOUT, || {
         let is_ok = |port| tutorial.cli(port, &["CLUSTER", "INFO"]).contains("cluster_state:ok");
         ports.into_iter().all(is_ok).then_some(())
     });
-    tutorial.types("fix", &[]);
-    tutorial.types("check after the fix", &[]);
+    tutorial.run("fix", &[]);
+    tutorial.run("check after the fix", &[]);
     story::await_healthy(tutorial, 3);
     for (read, value) in values {
-        assert_eq!(ask(tutorial.ours(7000), &read), value, "{read}");
+        assert_eq!(ask(tutorial.real_port(7000), &read), value, "{read}");
     }
 }
 

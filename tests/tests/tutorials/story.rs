@@ -4,10 +4,10 @@ use std::{fs, os::unix::fs::symlink, time::Duration};
 
 use slotscope_tests::{
     cluster::{NodeLine, are_linked},
-    counting::{self, Counting},
+    counting::{self, CounterWorkload},
     process::wait_for,
     server::ServerKind,
-    typing::{PATIENCE, TutorialShell, await_prompt},
+    tutorial_shell::{TIMEOUT, TutorialShell, await_prompt},
 };
 
 use super::moving;
@@ -34,7 +34,7 @@ fn follow(mut tutorial: TutorialShell) {
     reshard(&tutorial);
     fail_over(&mut tutorial);
     manual_failover(&tutorial);
-    if tutorial.reads(0) {
+    if tutorial.includes(0) {
         manage(&tutorial);
     }
     add_and_delete(&mut tutorial);
@@ -42,7 +42,7 @@ fn follow(mut tutorial: TutorialShell) {
     upgrade(&mut tutorial);
     moving::import(&mut tutorial);
     moving::move_in(&mut tutorial);
-    if tutorial.make == ServerKind::Slotscope {
+    if tutorial.kind == ServerKind::Slotscope {
         create_cluster(&tutorial);
     } else {
         for step in ["start", "create", "stop"] {
@@ -59,8 +59,8 @@ fn is_keydb(tutorial: &TutorialShell) -> bool {
 /// Creates a node's folder and configuration.
 pub fn prepare_folder(tutorial: &TutorialShell, port: u16) {
     let name = if is_keydb(tutorial) { "keydb.conf" } else { "redis.conf" };
-    let mut config = format!("port {}\n{CONFIG}", tutorial.ours(port));
-    if tutorial.make == ServerKind::Redis {
+    let mut config = format!("port {}\n{CONFIG}", tutorial.real_port(port));
+    if tutorial.kind == ServerKind::Redis {
         // The reference lets nobody crash it otherwise, and waits for more replicas at each sync.
         config.push_str("enable-debug-command yes\nrepl-diskless-sync-delay 0\n");
     }
@@ -74,23 +74,26 @@ fn create(tutorial: &mut TutorialShell) {
     assert_eq!(tutorial.shell_as_is(&tutorial.row("folders").commands.join(" && "), ""), "");
     tutorial.folder = tutorial.folder.join("cluster-test");
     for name in ["keydb-server", "redis-server"] {
-        symlink(tutorial.below().join("bin").join(name), tutorial.folder.join(name)).unwrap();
+        symlink(tutorial.temp_dir().join("bin").join(name), tutorial.folder.join(name)).unwrap();
     }
     for port in 7000..=7005 {
         prepare_folder(tutorial, port);
-        tutorial.starts("start", port);
+        tutorial.start_node("start", port);
     }
     if is_keydb(tutorial) {
         // First the older tool, then everything again with `redis-cli`.
-        symlink(tutorial.below().join("bin/redis-trib.rb"), tutorial.folder.join("redis-trib.rb"))
-            .unwrap();
-        let shown = tutorial.types_and_answers("create with redis-trib", &[], "yes\n");
+        symlink(
+            tutorial.temp_dir().join("bin/redis-trib.rb"),
+            tutorial.folder.join("redis-trib.rb"),
+        )
+        .unwrap();
+        let shown = tutorial.run_with_input("create with redis-trib", &[], "yes\n");
         assert!(shown.contains("(type 'yes' to accept):"), "{shown}");
         for port in 7000..=7005 {
             assert_eq!(tutorial.cli(port, &["CLUSTER", "RESET", "HARD"]).trim(), "OK");
         }
     }
-    let shown = tutorial.types_and_answers("create", &[], "yes\n");
+    let shown = tutorial.run_with_input("create", &[], "yes\n");
     assert!(shown.contains("Can I set the above configuration? (type 'yes' to accept):"));
     await_healthy(tutorial, 6);
 }
@@ -128,10 +131,10 @@ pub fn await_healthy(tutorial: &TutorialShell, count: usize) {
             let role = tutorial.report(*port, &["INFO", "replication"]);
             is_ok && (role.contains("role:master") || role.contains("master_link_status:up"))
         });
-        let ports: Vec<u16> = tutorial.nodes.keys().map(|port| tutorial.ours(*port)).collect();
+        let ports: Vec<u16> = tutorial.nodes.keys().map(|port| tutorial.real_port(*port)).collect();
         agree && all && serve && are_linked(&ports)
     };
-    let until = std::time::Instant::now() + PATIENCE;
+    let until = std::time::Instant::now() + TIMEOUT;
     while !calm(&mut views) {
         assert!(std::time::Instant::now() < until, "no agreement of {count}: {views:#?}");
         std::thread::sleep(Duration::from_millis(100));
@@ -139,20 +142,21 @@ pub fn await_healthy(tutorial: &TutorialShell, count: usize) {
 }
 
 fn interact(tutorial: &TutorialShell) {
-    let mut session = tutorial.opens("session", &[]);
+    let mut session = tutorial.open_terminal("session", &[]);
     await_prompt(&mut session);
     for step in ["set foo", "set hello", "get foo", "get hello"] {
-        tutorial.says(&mut session, step, &[]);
+        tutorial.run_in_terminal(&mut session, step, &[]);
     }
     // The texts' applications; ours of `Counting` takes their place where times are asked for.
-    tutorial.types("example", &[]);
-    tutorial.types("consistency test", &[]);
+    tutorial.run("example", &[]);
+    tutorial.run("consistency test", &[]);
 }
 
 /// The application of the texts, by ours.
-fn count(tutorial: &TutorialShell) -> Counting {
-    let app = Counting::start(tutorial.all_ours()[1..7].to_vec(), Duration::from_millis(1));
-    wait_for("the application counts", PATIENCE, || (app.acks() > 1000).then_some(()));
+fn count(tutorial: &TutorialShell) -> CounterWorkload {
+    let app =
+        CounterWorkload::start(tutorial.real_ports()[1..7].to_vec(), Duration::from_millis(1));
+    wait_for("the application counts", TIMEOUT, || (app.acks() > 1000).then_some(()));
     app
 }
 
@@ -171,18 +175,18 @@ fn reshard(tutorial: &TutorialShell) {
         assert_eq!(tutorial.shell(&format!("keydb-cli -c -p 7000 {}", writes[1]), ""), "OK\n");
     }
     let app = count(tutorial);
-    let target = tutorial.types("myself", &[]).split(' ').next().unwrap().to_owned();
+    let target = tutorial.run("myself", &[]).split(' ').next().unwrap().to_owned();
     assert_eq!(target, id(tutorial, 7000));
-    let mut dialogue = tutorial.opens("reshard", &[]);
-    let seen = tutorial.row("reshard").seen;
-    dialogue.await_words(&seen[0]);
-    dialogue.say("1000");
-    dialogue.await_words(&seen[1]);
-    dialogue.say(&target);
-    dialogue.await_words("Source node #1:");
-    dialogue.say("all");
-    dialogue.await_words(&seen[2]);
-    dialogue.say("yes");
+    let mut dialogue = tutorial.open_terminal("reshard", &[]);
+    let seen = tutorial.row("reshard").expected;
+    dialogue.await_text(&seen[0]);
+    dialogue.type_line("1000");
+    dialogue.await_text(&seen[1]);
+    dialogue.type_line(&target);
+    dialogue.await_text("Source node #1:");
+    dialogue.type_line("all");
+    dialogue.await_text(&seen[2]);
+    dialogue.type_line("yes");
     let (status, shown) = dialogue.await_end();
     assert!(status.success(), "{shown}");
     assert_eq!(shown.matches("Moving slot ").count(), 1000, "a line for each slot:\n{shown}");
@@ -191,7 +195,7 @@ fn reshard(tutorial: &TutorialShell) {
     assert!(shown.lines().any(dots), "no key was moved:\n{shown}");
     assert_eq!(slots(tutorial, 7000), 6461);
 
-    let shown = tutorial.types("check", &[]);
+    let shown = tutorial.run("check", &[]);
     assert!(shown.contains("| 6461 slots | 1 slaves."), "{shown}");
 
     let (from, to) = (id(tutorial, 7001), id(tutorial, 7002));
@@ -202,7 +206,7 @@ fn reshard(tutorial: &TutorialShell) {
         ("<number of slots>", "500"),
     ];
     let before = slots(tutorial, 7002);
-    let shown = tutorial.types("reshard by script", &subs);
+    let shown = tutorial.run("reshard by script", &subs);
     assert_eq!(shown.lines().filter(|line| line.starts_with("Moving slot ")).count(), 500);
     assert_eq!(slots(tutorial, 7002), before + 500);
     // The option may also be said by the environment.
@@ -231,23 +235,23 @@ fn fail_over(tutorial: &mut TutorialShell) {
     }
     println!("key_217 was reset from {}", before.trim());
 
-    let shown = tutorial.types("masters", &[]);
+    let shown = tutorial.run("masters", &[]);
     assert_eq!(shown.lines().count(), 3, "{shown}");
     let successor = replica_of(tutorial, 7002);
     // What a replica cannot have yet is not asked for.
-    wait_for("the application has gone on", PATIENCE, || (app.acks() > 2000).then_some(()));
-    let shown = tutorial.types("segfault", &[]);
+    wait_for("the application has gone on", TIMEOUT, || (app.acks() > 2000).then_some(()));
+    let shown = tutorial.run("segfault", &[]);
     assert_eq!(shown.trim(), "Error: Server closed the connection");
-    let promoted = || line_of(tutorial, 7000, successor).is("master").then_some(());
-    wait_for("the replica is master", PATIENCE, promoted);
-    wait_for("the writes go on", PATIENCE, || {
+    let promoted = || line_of(tutorial, 7000, successor).has_flag("master").then_some(());
+    wait_for("the replica is master", TIMEOUT, promoted);
+    wait_for("the writes go on", TIMEOUT, || {
         let before = app.acks();
         std::thread::sleep(Duration::from_millis(200));
         (app.acks() > before + 50).then_some(())
     });
-    tutorial.starts_again(7002);
+    tutorial.restart_node(7002);
     await_healthy(tutorial, 6);
-    let shown = tutorial.types("nodes after the failover", &[]);
+    let shown = tutorial.run("nodes after the failover", &[]);
     assert_eq!(shown.lines().count(), 6);
     let old = line_of(tutorial, 7000, 7002);
     assert_eq!(old.master, Some(id(tutorial, successor)), "{shown}");
@@ -285,7 +289,7 @@ fn take_over(tutorial: &TutorialShell, step: &str, port: u16) {
     let words: Vec<&str> = row.commands[0].split(' ').collect();
     let from = tutorial.nodes[&port].log().len();
     assert_eq!(tutorial.cli(port, &words), "OK\n");
-    wait_for("the log has the six lines", PATIENCE, || {
+    wait_for("the log has the six lines", TIMEOUT, || {
         let log = tutorial.nodes[&port].log();
         let mut rest = &log[from..];
         for line in SIX_LINES {
@@ -294,7 +298,7 @@ fn take_over(tutorial: &TutorialShell, step: &str, port: u16) {
         Some(())
     });
     await_healthy(tutorial, tutorial.nodes.len());
-    assert!(line_of(tutorial, port, port).is("master"));
+    assert!(line_of(tutorial, port, port).has_flag("master"));
 }
 
 fn manual_failover(tutorial: &TutorialShell) {
@@ -312,14 +316,14 @@ fn manual_failover(tutorial: &TutorialShell) {
 
 /// What no text has: info, rebalance, call, set-timeout, backup.
 fn manage(tutorial: &TutorialShell) {
-    tutorial.types("info", &[]);
-    let shown = tutorial.types("rebalance", &[]);
+    tutorial.run("info", &[]);
+    let shown = tutorial.run("rebalance", &[]);
     assert!(shown.contains("Moving "), "{shown}");
     await_healthy(tutorial, 6);
-    tutorial.types("rebalance again", &[]);
-    let shown = tutorial.types("call", &[]);
+    tutorial.run("rebalance again", &[]);
+    let shown = tutorial.run("call", &[]);
     assert_eq!(shown.matches("cluster-node-timeout\n5000").count(), 6, "{shown}");
-    tutorial.types("set-timeout", &[]);
+    tutorial.run("set-timeout", &[]);
     for port in 7000..=7005 {
         let file = tutorial.folder.join(port.to_string()).join("redis.conf");
         let config = fs::read_to_string(file).unwrap();
@@ -329,7 +333,7 @@ fn manage(tutorial: &TutorialShell) {
     assert!(back.contains("6 OK, 0 ERR."), "{back}");
 
     fs::create_dir(tutorial.folder.join("kept")).unwrap();
-    tutorial.types("backup", &[]);
+    tutorial.run("backup", &[]);
     let files: Vec<_> = fs::read_dir(tutorial.folder.join("kept")).unwrap().flatten().collect();
     let snapshots: Vec<_> = files
         .iter()
@@ -351,25 +355,25 @@ fn replace_node(tutorial: &mut TutorialShell) {
         fs::remove_dir_all(&folder).unwrap();
     }
     prepare_folder(tutorial, 7006);
-    tutorial.starts("folder of a new node", 7006);
+    tutorial.start_node("folder of a new node", 7006);
 }
 
 fn delete(tutorial: &TutorialShell, port: u16) -> String {
     let gone = id(tutorial, port);
-    tutorial.types("delete a node", &[("<node-id>", &gone)])
+    tutorial.run("delete a node", &[("<node-id>", &gone)])
 }
 
 fn add_and_delete(tutorial: &mut TutorialShell) {
     // As a master.
     replace_node(tutorial);
-    tutorial.types("add a node", &[]);
+    tutorial.run("add a node", &[]);
     await_healthy(tutorial, 7);
     let mut session = slotscope_tests::terminal::Terminal::open(
-        std::process::Command::new("redis-cli").args(["-p", &tutorial.ours(7006).to_string()]),
-        PATIENCE,
+        std::process::Command::new("redis-cli").args(["-p", &tutorial.real_port(7006).to_string()]),
+        TIMEOUT,
     );
     await_prompt(&mut session);
-    let shown = tutorial.says(&mut session, "nodes at the new node", &[]);
+    let shown = tutorial.run_in_terminal(&mut session, "nodes at the new node", &[]);
     assert_eq!(shown.lines().filter_map(NodeLine::parse).count(), 7, "{shown}");
     assert_eq!(slots(tutorial, 7006), 0);
     // It redirects as any node does, and gets slots as any node does.
@@ -382,7 +386,7 @@ fn add_and_delete(tutorial: &mut TutorialShell) {
             ("<node-id>", to),
             ("<number of slots>", "100"),
         ];
-        tutorial.types("reshard by script", &subs);
+        tutorial.run("reshard by script", &subs);
         await_healthy(tutorial, 7);
     };
     reshard(&old, &new);
@@ -398,9 +402,9 @@ fn add_and_delete(tutorial: &mut TutorialShell) {
 
     // As a replica of the master with the fewest.
     replace_node(tutorial);
-    tutorial.types("add a replica of any master", &[]);
+    tutorial.run("add a replica of any master", &[]);
     await_healthy(tutorial, 7);
-    assert!(line_of(tutorial, 7000, 7006).is("slave"));
+    assert!(line_of(tutorial, 7000, 7006).has_flag("slave"));
     delete(tutorial, 7006);
     tutorial.nodes.remove(&7006);
     await_healthy(tutorial, 6);
@@ -410,7 +414,7 @@ fn add_and_delete(tutorial: &mut TutorialShell) {
     replace_node(tutorial);
     let master = masters(tutorial)[1];
     let name = id(tutorial, master);
-    tutorial.types("add a replica of that master", &[(NAMED, &name)]);
+    tutorial.run("add a replica of that master", &[(NAMED, &name)]);
     await_healthy(tutorial, 7);
     assert_eq!(line_of(tutorial, 7000, 7006).master.as_ref(), Some(&name));
 
@@ -419,20 +423,20 @@ fn add_and_delete(tutorial: &mut TutorialShell) {
     tutorial.nodes.remove(&7006);
     await_healthy(tutorial, 6);
     replace_node(tutorial);
-    tutorial.types("add a node", &[]);
+    tutorial.run("add a node", &[]);
     await_healthy(tutorial, 7);
     let mut session = slotscope_tests::terminal::Terminal::open(
-        std::process::Command::new("redis-cli").args(["-p", &tutorial.ours(7006).to_string()]),
-        PATIENCE,
+        std::process::Command::new("redis-cli").args(["-p", &tutorial.real_port(7006).to_string()]),
+        TIMEOUT,
     );
     await_prompt(&mut session);
-    tutorial.says(&mut session, "replicate", &[(NAMED, &name)]);
+    tutorial.run_in_terminal(&mut session, "replicate", &[(NAMED, &name)]);
     await_healthy(tutorial, 7);
-    let shown = tutorial.types("replicas of that master", &[(NAMED, &name)]);
+    let shown = tutorial.run("replicas of that master", &[(NAMED, &name)]);
     assert_eq!(shown.lines().count(), 2, "{shown}");
     // And of another, without a word to anybody.
     let other = id(tutorial, masters(tutorial)[2]);
-    tutorial.says(&mut session, "replicate another", &[("<master-node-id>", &other)]);
+    tutorial.run_in_terminal(&mut session, "replicate another", &[("<master-node-id>", &other)]);
     await_healthy(tutorial, 7);
     assert_eq!(line_of(tutorial, 7000, 7006).master, Some(other));
 }
@@ -441,7 +445,7 @@ fn add_and_delete(tutorial: &mut TutorialShell) {
 pub fn masters(tutorial: &TutorialShell) -> Vec<u16> {
     let mut ports: Vec<u16> = nodes(tutorial, 7000)
         .iter()
-        .filter(|line| line.is("master") && !line.slots.is_empty())
+        .filter(|line| line.has_flag("master") && !line.slots.is_empty())
         .map(|line| line.port)
         .collect();
     ports.sort_unstable();
@@ -455,15 +459,15 @@ fn migrate_a_replica(tutorial: &mut TutorialShell) {
     let lost = replica_of(tutorial, orphan);
     let name = id(tutorial, orphan);
     tutorial.nodes.get_mut(&lost).unwrap().kill();
-    let moved = wait_for("a replica comes to the orphaned master", PATIENCE, || {
+    let moved = wait_for("a replica comes to the orphaned master", TIMEOUT, || {
         let lines = nodes(tutorial, orphan);
         let is_new = |line: &&NodeLine| {
-            line.master.as_ref() == Some(&name) && line.port != lost && line.is("slave")
+            line.master.as_ref() == Some(&name) && line.port != lost && line.has_flag("slave")
         };
         lines.iter().find(is_new).map(|line| line.port)
     });
     drop(tutorial.await_log(moved, &format!("# Migrating to orphaned master {name}")));
-    tutorial.starts_again(lost);
+    tutorial.restart_node(lost);
     await_healthy(tutorial, 7);
 }
 
@@ -473,8 +477,8 @@ fn upgrade(tutorial: &mut TutorialShell) {
     let restart = |tutorial: &mut TutorialShell, port: u16| {
         tutorial.nodes[&port].signal("TERM");
         let node = tutorial.nodes.get_mut(&port).unwrap();
-        wait_for("it stops", PATIENCE, || node.ended());
-        tutorial.starts_again(port);
+        wait_for("it stops", TIMEOUT, || node.exit_status());
+        tutorial.restart_node(port);
         await_healthy(tutorial, 7);
     };
     let masters = masters(tutorial);
@@ -482,28 +486,28 @@ fn upgrade(tutorial: &mut TutorialShell) {
     restart(tutorial, replica);
     let errors = app.errors();
     take_over(tutorial, "upgrade: failover", replica);
-    assert!(line_of(tutorial, replica, masters[0]).is("slave"));
+    assert!(line_of(tutorial, replica, masters[0]).has_flag("slave"));
     // Once round all counters, and the application knows where each of them is now.
     let acks = app.acks();
-    wait_for("the application knows", PATIENCE, || (app.acks() > acks + 600).then_some(()));
+    wait_for("the application knows", TIMEOUT, || (app.acks() > acks + 600).then_some(()));
     restart(tutorial, masters[0]);
     take_over(tutorial, "upgrade: failover", masters[0]);
     let is_unaffected = app.errors() == errors;
     let (tally, lost) = app.stop();
     assert!(is_unaffected, "an upgrade is no outage: {:?}", tally.errors);
     assert!(lost.is_empty(), "nothing is lost: {lost:?}");
-    drop(counting::values(tutorial.all_ours()[1..7].to_vec()));
+    drop(counting::values(tutorial.real_ports()[1..7].to_vec()));
 }
 
 /// The program that stands for the script of the same name.
 fn create_cluster(tutorial: &TutorialShell) {
     let port = slotscope_tests::ports::free_run(6);
     let port = port.to_string();
-    tutorial.types("create-cluster start", &[("30001", &port)]);
-    tutorial.types("create-cluster create", &[("30001", &port)]);
+    tutorial.run("create-cluster start", &[("30001", &port)]);
+    tutorial.run("create-cluster create", &[("30001", &port)]);
     let shown = tutorial.shell(&format!("redis-cli --cluster check 127.0.0.1:{port}"), "");
     assert!(shown.contains("[OK] All 16384 slots covered."), "{shown}");
-    tutorial.types("create-cluster stop", &[("30001", &port)]);
+    tutorial.run("create-cluster stop", &[("30001", &port)]);
     let shown = tutorial.shell(&format!("redis-cli -p {port} ping"), "");
     assert!(shown.contains("Connection refused"), "{shown}");
 }

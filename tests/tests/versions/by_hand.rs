@@ -48,7 +48,7 @@ fn hand_to(rig: &mut Rig, n: usize, wins: usize) {
 /// one. As the replica of a replica it never asks for votes. No other make is helped.
 fn put_behind(rig: &mut Rig, replica: usize, master: usize) {
     let follows = rig.sees(replica, replica).and_then(|line| line.master);
-    if rig.servers[replica].make == ServerKind::Redis8 && follows.as_ref() != Some(&rig.ids[master])
+    if rig.servers[replica].kind == ServerKind::Redis8 && follows.as_ref() != Some(&rig.ids[master])
     {
         rig.order(replica, &format!("CLUSTER REPLICATE {}", rig.ids[master]));
         rig.in_sync(replica);

@@ -40,11 +40,11 @@ fn scenario(rig: &mut Rig) -> (Replies, BTreeSet<String>) {
     let (master, promoted, moved) = (0, 3, 4);
     let subscribers = [master, promoted, moved].map(|n| {
         let mut wire = Wire::open(rig.servers[n].port);
-        assert!(wire.ask(&["SSUBSCRIBE", NAME]).contains("ssubscribe"));
+        assert!(wire.query(&["SSUBSCRIBE", NAME]).contains("ssubscribe"));
         wire
     });
     let mut blocked = Wire::open(rig.servers[master].port);
-    blocked.say(&["BLPOP", NAME, "0"]);
+    blocked.queue(&["BLPOP", NAME, "0"]);
     blocked.send().unwrap();
     rig.until("the client is blocked", |rig| {
         Rig::number(&rig.ask(master, "INFO clients"), "blocked_clients") == 1
@@ -57,10 +57,10 @@ fn scenario(rig: &mut Rig) -> (Replies, BTreeSet<String>) {
     rig.until("the master is replaced", |rig| rig.has_flag(master, master, "slave"));
 
     // What was pushed comes before the reply.
-    let unsubscribed = subscribers.map(|mut wire| wire.ask(&["PING"]).contains("sunsubscribe"));
+    let unsubscribed = subscribers.map(|mut wire| wire.query(&["PING"]).contains("sunsubscribe"));
     let blpop =
-        blocked.answer().unwrap().replace(&format!(":{}", rig.servers[promoted].port), ":NEW");
-    blocked.say(&["PING"]);
-    let stays_connected = blocked.send().and_then(|()| blocked.answer()).is_ok();
+        blocked.read_reply().unwrap().replace(&format!(":{}", rig.servers[promoted].port), ":NEW");
+    blocked.queue(&["PING"]);
+    let stays_connected = blocked.send().and_then(|()| blocked.read_reply()).is_ok();
     (Replies { unsubscribed, blpop, stays_connected }, BTreeSet::new())
 }

@@ -98,9 +98,9 @@ impl Rig {
 
     pub(super) fn ask(&self, n: usize, line: &str) -> String {
         let mut wire = Wire::open(self.servers[n].port);
-        wire.say(&line.split(' ').collect::<Vec<_>>());
+        wire.queue(&line.split(' ').collect::<Vec<_>>());
         wire.send().unwrap();
-        wire.answer().unwrap_or_else(|_| "no answer".into())
+        wire.read_reply().unwrap_or_else(|_| "no answer".into())
     }
 
     pub(super) fn order(&self, n: usize, line: &str) {
@@ -114,7 +114,9 @@ impl Rig {
     }
 
     pub(super) fn running(&mut self) -> Vec<usize> {
-        (0..self.servers.len()).filter(|n| self.servers[*n].process().ended().is_none()).collect()
+        (0..self.servers.len())
+            .filter(|n| self.servers[*n].process().exit_status().is_none())
+            .collect()
     }
 
     /// Sets the node timeout of all that run.
@@ -135,7 +137,7 @@ impl Rig {
     }
 
     pub(super) fn has_flag(&self, n: usize, other: usize, flag: &str) -> bool {
-        self.sees(n, other).is_some_and(|line| line.is(flag))
+        self.sees(n, other).is_some_and(|line| line.has_flag(flag))
     }
 
     pub(super) fn until(&mut self, what: &str, mut holds: impl FnMut(&mut Self) -> bool) {
@@ -157,7 +159,7 @@ impl Rig {
                 let view = rig.view(*n);
                 let of = |other: usize| {
                     let line = view.iter().find(|line| line.id == rig.ids[other])?;
-                    let is_suspect = line.is("fail") || line.is("fail?");
+                    let is_suspect = line.has_flag("fail") || line.has_flag("fail?");
                     (!is_suspect || !running.contains(&other))
                         .then(|| (line.master.clone(), line.slots.clone()))
                 };

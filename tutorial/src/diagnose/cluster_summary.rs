@@ -15,7 +15,7 @@ use crate::{Lang, i18n::Args};
 
 /// Describes each remark, then warns about masters that have no working replica.
 #[must_use]
-pub fn remarks(lang: Lang, nodes: &[NodeLine], remarks: &[Remark]) -> Vec<String> {
+pub fn describe_remarks(lang: Lang, nodes: &[NodeLine], remarks: &[Remark]) -> Vec<String> {
     let healthy = || nodes.iter().filter(|node| Health::of(node) == Health::Ok);
     let has_replica = |master: &NodeLine| healthy().any(|node| node.master == Some(master.id));
     let unprotected: Vec<&NodeLine> =
@@ -54,7 +54,7 @@ fn describe_remark(lang: Lang, remark: &Remark) -> String {
 
 /// Explains why the text could not be parsed, and what to paste instead.
 #[must_use]
-pub fn trouble(lang: Lang, error: &Trouble) -> String {
+pub fn describe_error(lang: Lang, error: &Trouble) -> String {
     let format = |id, args: &Args<'_>| MESSAGES.format(lang, id, args);
     match error {
         Trouble::Line(ImageError { line, what }) => {

@@ -10,7 +10,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::{DrillSession, Outcome, Price, Step, outcome::close_alert, session::SessionState};
+use super::{DrillSession, LineEffect, Outcome, Step, outcome::close_alert, session::SessionState};
 
 /// The maximum number of replays in the search for substitutes, in addition to one per line.
 const SEARCH_REPLAYS_MAX: usize = 40;
@@ -21,7 +21,7 @@ type Omitted = BTreeSet<usize>;
 /// The run without some of its lines.
 #[derive(Clone, Debug)]
 struct Replay {
-    effect: Price,
+    effect: LineEffect,
     /// Lines that change the cluster only in this replay, such as a second `start` of the same
     /// server.
     activated: Vec<usize>,
@@ -46,11 +46,11 @@ impl Attribution {
     }
 
     /// Runs the next replay, and returns the effects known so far, in line order.
-    pub(super) fn advance(&mut self, session: &DrillSession, actual: &Outcome) -> Vec<Price> {
+    pub(super) fn advance(&mut self, session: &DrillSession, actual: &Outcome) -> Vec<LineEffect> {
         if let Some(omitted) = self.next.take() {
             let (outcome, activated) = replay_without(session, actual, &omitted);
             let effect =
-                Price::compare(omitted.first().copied().unwrap_or_default(), actual, &outcome);
+                LineEffect::compare(omitted.first().copied().unwrap_or_default(), actual, &outcome);
             self.replays.insert(omitted, Replay { effect, activated });
         }
         let mut effects = BTreeMap::new();
@@ -68,7 +68,7 @@ impl Attribution {
     fn search(
         &self,
         session: &DrillSession,
-        effects: &mut BTreeMap<usize, Price>,
+        effects: &mut BTreeMap<usize, LineEffect>,
     ) -> Result<(), Omitted> {
         let changes: Vec<usize> = session.checkpoints.iter().map(|(entry, _)| *entry).collect();
         let (mut redundant, mut candidates) = (Omitted::new(), Omitted::new());
@@ -81,7 +81,7 @@ impl Attribution {
         }
         // A third `start` only acts when the first two are gone.
         let repeats = session.entries().iter().enumerate().filter(|(_, entry)| {
-            !entry.is_deed
+            !entry.is_change
                 && redundant.iter().any(|index| session.entries()[*index].step == entry.step)
         });
         redundant.extend(repeats.map(|(n, _)| n).collect::<Vec<_>>());
@@ -95,10 +95,8 @@ impl Attribution {
             for member in &group {
                 let others = group.iter().filter(|other| *other != member);
                 let substitutes = others.map(|other| session.entries()[*other].at).collect();
-                effects.insert(
-                    *member,
-                    Price { entry: *member, stand_ins: substitutes, ..effect.clone() },
-                );
+                effects
+                    .insert(*member, LineEffect { entry: *member, substitutes, ..effect.clone() });
             }
         }
         Ok(())
@@ -162,9 +160,10 @@ pub(super) fn replay_without(
         if matches!(entry.step, Step::Line(_)) && !omitted.contains(&n) {
             let changes = state.drill_world.changes;
             state.execute(&entry.step);
-            activated.extend((state.drill_world.changes > changes && !entry.is_deed).then_some(n));
+            activated
+                .extend((state.drill_world.changes > changes && !entry.is_change).then_some(n));
         }
     }
-    state.drill_world.advance_to(actual.left_at);
+    state.drill_world.advance_to(actual.closed_at);
     (close_alert(&mut state.drill_world, true), activated)
 }

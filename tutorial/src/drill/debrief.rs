@@ -1,13 +1,13 @@
 //! The debrief: the verdict, and the effect of each line, found by replaying the run without it.
 //!
 //! There is no list of dangerous commands: a line is harmful if the run is better without it. The
-//! verdict is available immediately. Each effect takes a replay, so [`Debrief::go_on`] computes
+//! verdict is available immediately. Each effect takes a replay, so [`Debrief::advance`] computes
 //! them one at a time.
 
 use slotscope_core::time::Instant;
 
 use super::{
-    DrillSession, Flaw, Outcome, Price, Scene, Step, Verdict,
+    DrillSession, Flaw, LineEffect, Outcome, Scene, Step, Verdict,
     attribution::{Attribution, replay_without},
     gamble::GambleCheck,
     outcome::close_alert,
@@ -20,15 +20,15 @@ pub struct Debrief {
     /// The run.
     pub session: DrillSession,
     /// The outcome of the run.
-    pub own: Outcome,
+    pub outcome: Outcome,
     /// The run of the model solution.
-    pub good_session: DrillSession,
+    pub solution_session: DrillSession,
     /// The outcome of the model solution.
-    pub good: Outcome,
+    pub solution_outcome: Outcome,
     /// The outcome of doing nothing for the same time; `None` until that has been replayed.
-    pub nothing: Option<Outcome>,
+    pub idle_outcome: Option<Outcome>,
     /// The effects computed so far, in line order. They are computed from the last line backwards.
-    pub prices: Vec<Price>,
+    pub effects: Vec<LineEffect>,
     attribution: Attribution,
     gamble: GambleCheck,
     end: DrillWorld,
@@ -46,21 +46,21 @@ pub struct TurningPoint {
 impl Debrief {
     /// Closes the alert and judges the run.
     #[must_use]
-    pub fn of(session: DrillSession) -> Self {
+    pub fn new(session: DrillSession) -> Self {
         let mut end = session.state.drill_world.clone();
         let outcome = close_alert(&mut end, has_looked(&session));
-        let good_session = session.with(&session.drill().good);
+        let good_session = session.replay(&session.drill().solution);
         let good = close_alert(&mut good_session.state.drill_world.clone(), true);
         let (attribution, gamble) =
             (Attribution::new(&session), GambleCheck::new(&session, &outcome));
         let effects = Vec::new();
         Self {
             session,
-            own: outcome,
-            good_session,
-            good,
-            nothing: None,
-            prices: effects,
+            outcome,
+            solution_session: good_session,
+            solution_outcome: good,
+            idle_outcome: None,
+            effects,
             attribution,
             gamble,
             end,
@@ -69,45 +69,45 @@ impl Debrief {
 
     /// The number of lines whose effect is unknown; at least one while an effect may still change.
     #[must_use]
-    pub fn prices_left(&self) -> usize {
-        let pending = self.session.checkpoints.len().saturating_sub(self.prices.len());
+    pub fn effects_left(&self) -> usize {
+        let pending = self.session.checkpoints.len().saturating_sub(self.effects.len());
         if self.attribution.is_done() { 0 } else { pending.max(1) }
     }
 
-    /// Whether [`Debrief::go_on`] has nothing more to do.
+    /// Whether [`Debrief::advance`] has nothing more to do.
     #[must_use]
-    pub fn is_whole(&self) -> bool {
-        self.attribution.is_done() && self.nothing.is_some() && self.gamble.is_done()
+    pub fn is_complete(&self) -> bool {
+        self.attribution.is_done() && self.idle_outcome.is_some() && self.gamble.is_done()
     }
 
     /// Runs the next replay.
-    pub fn go_on(&mut self) {
+    pub fn advance(&mut self) {
         if !self.attribution.is_done() {
-            self.prices = self.attribution.advance(&self.session, &self.own);
-        } else if self.nothing.is_none() {
-            self.nothing = Some(match self.session.checkpoints.first() {
+            self.effects = self.attribution.advance(&self.session, &self.outcome);
+        } else if self.idle_outcome.is_none() {
+            self.idle_outcome = Some(match self.session.checkpoints.first() {
                 Some((first, _)) => {
                     let all = (*first..self.session.entries().len()).collect();
-                    replay_without(&self.session, &self.own, &all).0
+                    replay_without(&self.session, &self.outcome, &all).0
                 }
-                None => self.own.clone(),
+                None => self.outcome.clone(),
             });
         } else if !self.gamble.is_done() {
-            self.gamble.advance(&self.session, &self.own);
+            self.gamble.advance(&self.session, &self.outcome);
         }
     }
 
     /// Runs all remaining replays.
     pub fn finish(&mut self) {
-        while !self.is_whole() {
-            self.go_on();
+        while !self.is_complete() {
+            self.advance();
         }
     }
 
     /// Runs only the replays that decide whether the run was a gamble.
-    pub fn finish_odds(&mut self) {
+    pub fn finish_gamble_check(&mut self) {
         while !self.gamble.is_done() {
-            self.gamble.advance(&self.session, &self.own);
+            self.gamble.advance(&self.session, &self.outcome);
         }
     }
 
@@ -120,25 +120,25 @@ impl Debrief {
 
     /// The sentences about a gamble and its odds; empty if the run was not a gamble.
     #[must_use]
-    pub fn odds(&self) -> Vec<String> {
-        self.gamble.sentences(self.session.drill().words)
+    pub fn gamble_remarks(&self) -> Vec<String> {
+        self.gamble.sentences(self.session.drill().messages)
     }
 
     /// The verdict in a few words, and whether it was a gamble.
     #[must_use]
     pub fn headline(&self) -> String {
-        let (messages, verdict) = (self.session.drill().words, self.own.judgement.verdict());
-        if self.is_gamble() && verdict != Verdict::Rings {
-            return messages.with("verdict-gamble", &[("verdict", &verdict.say(messages))]);
+        let (messages, verdict) = (self.session.drill().messages, self.outcome.judgement.verdict());
+        if self.is_gamble() && verdict != Verdict::Unresolved {
+            return messages.format("verdict-gamble", &[("verdict", &verdict.label(messages))]);
         }
-        verdict.say(messages)
+        verdict.label(messages)
     }
 
     /// The point at which writes were lost; `None` if none were, or while effects are missing.
     #[must_use]
-    pub fn turn(&self) -> Option<TurningPoint> {
-        let first = *self.own.strip.lost.first().filter(|_| self.prices_left() == 0)?;
-        Some(match self.prices.iter().find(|effect| effect.lost > 0 || effect.wiped > 0) {
+    pub fn turning_point(&self) -> Option<TurningPoint> {
+        let first = *self.outcome.timeline.lost.first().filter(|_| self.effects_left() == 0)?;
+        Some(match self.effects.iter().find(|effect| effect.lost > 0 || effect.wiped > 0) {
             Some(effect) => TurningPoint {
                 at: self.session.entries()[effect.entry].at,
                 entry: Some(effect.entry),
@@ -149,8 +149,9 @@ impl Debrief {
 
     /// The best step to retry from: the first harmful line, or else the first change.
     #[must_use]
-    pub fn fork(&self) -> usize {
-        let harmful = self.prices.iter().find(|effect| effect.is_harm()).map(|effect| effect.entry);
+    pub fn retry_index(&self) -> usize {
+        let harmful =
+            self.effects.iter().find(|effect| effect.is_harmful()).map(|effect| effect.entry);
         harmful
             .or(self.session.checkpoints.first().map(|(entry, _)| *entry))
             .unwrap_or(self.session.entries().len())
@@ -161,53 +162,59 @@ impl Debrief {
     #[must_use]
     pub fn scene(&self) -> Scene {
         let script = &self.session.drill().script;
-        let line = self.session.entries().get(self.fork());
-        let at = line.map_or(script.open, |entry| entry.at.minus_ms(1));
+        let line = self.session.entries().get(self.retry_index());
+        let at = line.map_or(script.alert_at, |entry| entry.at.minus_ms(1));
         self.end.scene(at, script.culprits.clone())
     }
 
     /// The remarks that accompany the verdict, as far as they are known yet.
     #[must_use]
     pub fn remarks(&self) -> Vec<String> {
-        let messages = self.session.drill().words;
-        let is_slow = self.own.judgement.flaws.iter().any(|flaw| matches!(flaw, Flaw::Slow(_)));
-        let is_harmless = self.prices_left() == 0 && !self.prices.iter().any(Price::is_harm);
+        let messages = self.session.drill().messages;
+        let is_slow =
+            self.outcome.judgement.flaws.iter().any(|flaw| matches!(flaw, Flaw::TooManyErrors(_)));
+        let is_harmless =
+            self.effects_left() == 0 && !self.effects.iter().any(LineEffect::is_harmful);
         let steps =
             |kind: &Step| self.session.entries().iter().filter(|entry| entry.step == *kind).count();
         let hints = steps(&Step::Hint).min(self.session.drill().story.hints.len());
         let remarks = [
-            (is_slow && is_harmless).then(|| messages.say("only-time")),
+            (is_slow && is_harmless).then(|| messages.text("only-time")),
             (hints > 0).then(|| messages.count("with-hints", hints)),
-            (steps(&Step::Stage) > 0).then(|| messages.say("with-stage")),
+            (steps(&Step::Stage) > 0).then(|| messages.text("with-stage")),
         ];
-        self.odds().into_iter().chain(remarks.into_iter().flatten()).collect()
+        self.gamble_remarks().into_iter().chain(remarks.into_iter().flatten()).collect()
     }
 
     /// Labelled rows with the impact of this run, the model solution, doing nothing, and the second
     /// fault.
     #[must_use]
-    pub fn numbers(&self) -> Vec<(String, String)> {
-        let messages = self.session.drill().words;
-        let row = |id: &str, outcome: &Outcome| (messages.say(id), outcome.findings.say(messages));
+    pub fn impact_rows(&self) -> Vec<(String, String)> {
+        let messages = self.session.drill().messages;
+        let row =
+            |id: &str, outcome: &Outcome| (messages.text(id), outcome.findings.describe(messages));
         // Doing nothing may have the best numbers and still leave the cause in place.
         let idle = |outcome: &Outcome| {
             let (name, numbers) = row("doing-nothing", outcome);
-            let is_hidden =
-                outcome.findings.failing.is_none() && outcome.judgement.verdict() == Verdict::Rings;
+            let is_hidden = outcome.findings.failing.is_none()
+                && outcome.judgement.verdict() == Verdict::Unresolved;
             (
                 name,
-                messages.list(
+                messages.join_phrases(
                     [numbers]
                         .into_iter()
-                        .chain(is_hidden.then(|| messages.say("but-alerts-again"))),
+                        .chain(is_hidden.then(|| messages.text("but-alerts-again"))),
                 ),
             )
         };
         let rows = [
-            Some(row("you-since", &self.own)),
-            Some(row("good-run", &self.good)),
-            self.nothing.as_ref().filter(|_| !self.session.checkpoints.is_empty()).map(idle),
-            self.own.findings.again.map(|again| (messages.say("same-blow"), again.say(messages))),
+            Some(row("you-since", &self.outcome)),
+            Some(row("good-run", &self.solution_outcome)),
+            self.idle_outcome.as_ref().filter(|_| !self.session.checkpoints.is_empty()).map(idle),
+            self.outcome
+                .findings
+                .second_fault
+                .map(|again| (messages.text("same-blow"), again.describe(messages))),
         ];
         rows.into_iter().flatten().collect()
     }

@@ -2,7 +2,7 @@
 
 use slotscope_core::time::Instant;
 
-use super::{Flaw, Messages, Outcome, clock};
+use super::{Flaw, Messages, Outcome, format_clock};
 use crate::i18n::Args;
 
 /// Any change shifts messages by microseconds, and so an election by a few writes. Differences up
@@ -12,7 +12,7 @@ const NOISE_LOST: i64 = 3;
 
 /// The overall effect of one line.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Price {
+pub struct LineEffect {
     /// The index of the line's entry.
     pub entry: usize,
     /// The number of failed writes that the line caused; negative if it prevented failures.
@@ -22,15 +22,15 @@ pub struct Price {
     /// The number of already lost writes whose last copy the line destroyed.
     pub wiped: u64,
     /// The worst flaw that the line prevented, apart from these numbers.
-    pub spared: Option<Flaw>,
+    pub prevented: Option<Flaw>,
     /// The worst flaw that the line caused.
     pub caused: Option<Flaw>,
     /// The times of the lines that can replace this one. If there are any, the effect is that of
     /// the whole group.
-    pub stand_ins: Vec<Instant>,
+    pub substitutes: Vec<Instant>,
 }
 
-impl Price {
+impl LineEffect {
     pub(super) fn compare(entry: usize, with: &Outcome, without: &Outcome) -> Self {
         let difference = |metric: fn(&Outcome) -> u64, noise: u64| {
             let (with, without) = (metric(with), metric(without));
@@ -41,8 +41,9 @@ impl Price {
             }
         };
         let flaw_only_in = |here: &Outcome, there: &Outcome| {
-            let is_number =
-                |flaw: &Flaw| matches!(flaw, Flaw::Lost(_) | Flaw::Slow(_) | Flaw::Late(_));
+            let is_number = |flaw: &Flaw| {
+                matches!(flaw, Flaw::Lost(_) | Flaw::TooManyErrors(_) | Flaw::LateErrors(_))
+            };
             // A failover moves a flaw to another server, so a flaw is new only if there are more of
             // its kind.
             let count = |outcome: &Outcome, flaw: &Flaw| {
@@ -78,9 +79,9 @@ impl Price {
             wiped,
             errors: difference(|outcome| outcome.findings.impact.errors, NOISE_ERRORS),
             lost: if wiped > 0 { 0 } else { lost },
-            spared: prevented.clone().filter(|_| !is_down(&caused)),
+            prevented: prevented.clone().filter(|_| !is_down(&caused)),
             caused: caused.filter(|_| !is_down(&prevented)),
-            stand_ins: Vec::new(),
+            substitutes: Vec::new(),
         }
     }
 
@@ -89,7 +90,7 @@ impl Price {
         self.errors == 0
             && self.lost == 0
             && self.wiped == 0
-            && self.spared.is_none()
+            && self.prevented.is_none()
             && self.caused.is_none()
     }
 
@@ -100,7 +101,7 @@ impl Price {
             a.abs_diff(b) > noise.max(a.unsigned_abs().max(b.unsigned_abs()) / 4)
         };
         let kinds = |effect: &Self| {
-            [&effect.spared, &effect.caused].map(|flaw| flaw.as_ref().map(Flaw::id))
+            [&effect.prevented, &effect.caused].map(|flaw| flaw.as_ref().map(Flaw::id))
         };
         is_far(self.errors, other.errors, NOISE_ERRORS)
             || is_far(self.lost, other.lost, NOISE_LOST.unsigned_abs())
@@ -111,34 +112,36 @@ impl Price {
     /// Whether the run would have been better without the line. Errors do not count if the line
     /// saved writes or prevented a flaw.
     #[must_use]
-    pub const fn is_harm(&self) -> bool {
-        let has_benefit = self.lost < 0 || self.spared.is_some();
+    pub const fn is_harmful(&self) -> bool {
+        let has_benefit = self.lost < 0 || self.prevented.is_some();
         self.errors > 0 && !has_benefit || self.wiped > 0 || self.lost > 0 || self.caused.is_some()
     }
 
     /// Describes the effect in short phrases, each with a flag for whether it is harmful.
     #[must_use]
-    pub fn say(&self, messages: Messages) -> Vec<(String, bool)> {
+    pub fn describe(&self, messages: Messages) -> Vec<(String, bool)> {
         let number = |n: i64, more: &str, fewer: &str| {
             (n != 0).then(|| {
                 (messages.count(if n > 0 { more } else { fewer }, n.unsigned_abs()), n > 0)
             })
         };
-        let flaw = |id: &str, flaw: &Flaw| messages.with(id, &[("what", &flaw.say(messages))]);
+        let flaw =
+            |id: &str, flaw: &Flaw| messages.format(id, &[("what", &flaw.describe(messages))]);
         let parts = [
             number(self.errors, "errors-more", "errors-fewer"),
             number(self.lost, "lost-more", "lost-fewer"),
             (self.wiped > 0).then(|| (messages.count("wiped", self.wiped), true)),
             self.caused.as_ref().map(|other| (flaw("caused", other), true)),
-            self.spared.as_ref().map(|other| (flaw("spared", other), false)),
+            self.prevented.as_ref().map(|other| (flaw("spared", other), false)),
         ];
         let parts: Vec<_> = parts.into_iter().flatten().collect();
         if parts.is_empty() {
-            return vec![(messages.say("no-effect"), false)];
+            return vec![(messages.text("no-effect"), false)];
         }
-        let times = messages.enumerate(self.stand_ins.iter().copied().map(clock));
-        let args: &Args<'_> = &[("times", &times), ("n", &self.stand_ins.len())];
-        let note = (!times.is_empty()).then(|| (messages.with("effect-shared-with", args), false));
+        let times = messages.join_names(self.substitutes.iter().copied().map(format_clock));
+        let args: &Args<'_> = &[("times", &times), ("n", &self.substitutes.len())];
+        let note =
+            (!times.is_empty()).then(|| (messages.format("effect-shared-with", args), false));
         parts.into_iter().chain(note).collect()
     }
 }

@@ -14,31 +14,31 @@ pub enum DrillError {
     #[error("{0}")]
     InvalidPlan(String),
     /// This version has no drill with this ID, or lacks the requested variant.
-    #[error("{}", .0.with("no-such-drill", &[("name", .1)]))]
+    #[error("{}", .0.format("no-such-drill", &[("name", .1)]))]
     UnknownDrill(Messages, String),
     /// The line is longer than this many characters.
     #[error("{}", .0.count("line-too-long", .1))]
     LineTooLong(Messages, usize),
     /// The session has reached its limit of time, steps or bytes.
-    #[error("{}", .0.say("session-over"))]
+    #[error("{}", .0.text("session-over"))]
     SessionOver(Messages),
     /// The argument names none of these ports.
-    #[error("{}", .0.with("no-server", &[("name", .1), ("ports", &.0.enumerate(.2))]))]
+    #[error("{}", .0.format("no-server", &[("name", .1), ("ports", &.0.join_names(.2))]))]
     UnknownServer(Messages, String, Vec<u16>),
     /// There is no scheduled job with this name.
-    #[error("{}", .0.with("no-such-job", &[("name", .1)]))]
+    #[error("{}", .0.format("no-such-job", &[("name", .1)]))]
     UnknownJob(Messages, String),
     /// The paste has too many bytes or nodes.
     #[error("{}", .0.count("own-too-many", SERVERS_MAX))]
     PasteTooLarge(Messages),
     /// The paste does not describe one cluster.
-    #[error("{}", cluster_summary::trouble(*.0, .1))]
+    #[error("{}", cluster_summary::describe_error(*.0, .1))]
     InvalidPaste(Lang, copied::Trouble),
     /// The paste contains no node.
-    #[error("{}", .0.say("own-no-nodes"))]
+    #[error("{}", .0.text("own-no-nodes"))]
     NoNodes(Messages),
     /// The outage names no server that was running.
-    #[error("{}", .0.say("own-nothing-died"))]
+    #[error("{}", .0.text("own-nothing-died"))]
     NothingDied(Messages),
 }
 

@@ -17,7 +17,7 @@ pub struct Folder {
 impl Folder {
     /// All drills of the course, easy ones first.
     #[must_use]
-    pub fn shelf() -> Vec<Self> {
+    pub fn built_in() -> Vec<Self> {
         let folder = |(id, files): &(&str, &[(&str, &str)])| Self {
             id: (*id).into(),
             files: files.iter().map(|(name, text)| ((*name).into(), (*text).into())).collect(),
@@ -27,8 +27,8 @@ impl Folder {
 
     /// Finds a built-in drill by a name such as `08-too-old`, `08`, `8` or `too-old`.
     #[must_use]
-    pub fn named(name: &str) -> Option<Self> {
-        Self::shelf().into_iter().find(|folder| {
+    pub fn find(name: &str) -> Option<Self> {
+        Self::built_in().into_iter().find(|folder| {
             let (number, slug) = folder.id.split_once('-').unwrap_or((&folder.id, &folder.id));
             let is_number = name.parse::<u8>().is_ok_and(|wanted| number.parse() == Ok(wanted));
             folder.id == name || slug == name || is_number
@@ -52,8 +52,8 @@ impl Folder {
 /// The drill of a month (1 to 12), the same for all users. The months cycle through all drills, and
 /// each cycle uses the next cause.
 #[must_use]
-pub fn of_month(year: u16, month: u8) -> Option<(Folder, Variant)> {
-    let mut drills = Folder::shelf();
+pub fn monthly_drill(year: u16, month: u8) -> Option<(Folder, Variant)> {
+    let mut drills = Folder::built_in();
     let months = usize::from(year) * 12 + usize::from(month);
     let round = months.checked_div(drills.len())?;
     // Easy and hard ones take turns.

@@ -106,7 +106,7 @@ impl GambleCheck {
             let losses: Vec<_> = losses.map(|(_, replay)| replay.bad_loss).collect();
             let won = losses.iter().filter(|loss| loss.is_none()).count();
             let worst = losses.iter().flatten().max().copied().unwrap_or_default();
-            messages.with(id, &[("won", &won), ("runs", &losses.len()), ("n", &worst)])
+            messages.format(id, &[("won", &won), ("runs", &losses.len()), ("n", &worst)])
         };
         let mut twists = vec![&self.own_twist];
         for (AlternateWorld { twist, .. }, _) in &self.finished {
@@ -117,8 +117,9 @@ impl GambleCheck {
             let id = if is_own { "gamble-this-cause" } else { "gamble-other-cause" };
             describe(id, &|world| world.twist == **twist)
         });
-        let by_cause = (twists.len() > 1)
-            .then(|| messages.with("gamble-causes", &[("odds", &messages.list(by_cause))]));
+        let by_cause = (twists.len() > 1).then(|| {
+            messages.format("gamble-causes", &[("odds", &messages.join_phrases(by_cause))])
+        });
         [describe("gamble", &|_| true)].into_iter().chain(by_cause).collect()
     }
 }
@@ -130,17 +131,17 @@ impl AlternateWorld {
             own.clone()
         } else {
             let variant = Variant { twist: self.twist.clone(), ..own.variant.clone() };
-            Drill::read(own.folder.as_deref()?, &variant, own.words.0).ok()?
+            Drill::load(own.folder.as_deref()?, &variant, own.messages.0).ok()?
         };
         drill.script.plan.seed = drill.script.plan.seed.wrapping_add(self.seed);
-        drill.script.rules.again.clear();
+        drill.script.rules.second_fault.clear();
         Some(drill)
     }
 
     /// Returns `None` if the servers have other roles at the alert, because the lines would then
     /// mean something else.
     fn replay(&self, session: &DrillSession, outcome: &Outcome) -> Option<Replay> {
-        let start = DrillSession::begin(Rc::new(self.drill(session.drill())?)).ok()?;
+        let start = DrillSession::start(Rc::new(self.drill(session.drill())?)).ok()?;
         let (alternate, original) = (&start.initial.drill_world, &session.initial.drill_world);
         let is_same_cause = self.twist == session.drill().variant.twist;
         if is_same_cause && masters(alternate) != masters(original) {
@@ -157,14 +158,14 @@ impl AlternateWorld {
                 Step::Line(line) => Step::Line(with_ids(line, &ids)),
                 other => other.clone(),
             });
-            let differs =
-                entry.step == Step::Stage || without_digits(&output) != without_digits(&entry.said);
+            let differs = entry.step == Step::Stage
+                || without_digits(&output) != without_digits(&entry.output);
             has_seen_the_same &= n >= last_change || !differs;
         }
-        state.drill_world.advance_to(outcome.left_at);
+        state.drill_world.advance_to(outcome.closed_at);
         let lost = close_alert(&mut state.drill_world, true).findings.impact.lost;
         let lost_by_good_run = || {
-            let mut drill_world = start.with(&start.drill().good).state.drill_world;
+            let mut drill_world = start.replay(&start.drill().solution).state.drill_world;
             close_alert(&mut drill_world, true).findings.impact.lost
         };
         let is_bad = lost > 2 * outcome.findings.impact.lost + FAR_MORE_LOST

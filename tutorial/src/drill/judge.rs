@@ -38,7 +38,7 @@ pub struct Server {
     /// Its view of the cluster; `None` if it is not running.
     pub view: Option<Snapshot>,
     /// Whether its machine cannot be reached.
-    pub is_away: bool,
+    pub is_unreachable: bool,
     /// Whether it was started since the alert.
     pub was_started: bool,
     /// Keys that it stores as a master, in slots that it neither owns nor imports: no client finds them.
@@ -53,7 +53,7 @@ pub struct Setting {
     /// Its name.
     pub name: String,
     /// The current value, or the value in the file while the server is down.
-    pub in_force: String,
+    pub current: String,
     /// The value in the configuration file.
     pub on_disk: String,
 }
@@ -64,7 +64,7 @@ pub struct SecondFault {
     /// The impact on the applications.
     pub impact: ClientImpact,
     /// Whether the cluster recovered by itself.
-    pub is_served: bool,
+    pub has_recovered: bool,
 }
 
 /// The judge's observations after the user has closed the alert.
@@ -83,7 +83,7 @@ pub struct Findings {
     /// The names of the drill's own checks that do not hold.
     pub unmet: Vec<String>,
     /// `None` if the drill has no second fault, or the first one is not over.
-    pub again: Option<SecondFault>,
+    pub second_fault: Option<SecondFault>,
     /// Whether the user has inspected the cluster at all.
     pub has_looked: bool,
 }
@@ -100,7 +100,7 @@ pub enum Verdict {
     /// The repair holds, but acknowledged writes were lost needlessly.
     Lost,
     /// The cluster is not repaired, or will fail again.
-    Rings,
+    Unresolved,
 }
 
 /// A shortcoming of a repair.
@@ -111,19 +111,19 @@ pub enum Flaw {
     /// This many slots have no running master.
     Uncovered(u16),
     /// This slot is still migrating or importing.
-    Open(Slot),
+    OpenSlot(Slot),
     /// These servers were not restarted.
     NotRestarted(Vec<u16>),
     /// This server's value for this directive differs from that of the others.
     Differs(u16, String),
     /// These servers will forget this directive at their next start.
-    Unwritten(Vec<u16>, String),
+    NotPersisted(Vec<u16>, String),
     /// The drill's check with this name failed.
     Unmet(String),
     /// Writes still fail this many seconds after the second fault.
-    AgainDown(u64),
+    SecondFaultOutage(u64),
     /// The second fault lost this many acknowledged writes.
-    AgainLost(u64),
+    SecondFaultLoss(u64),
     /// This many acknowledged writes were lost, more than the drill allows.
     Lost(u64),
     /// This master has no replica with a working link.
@@ -131,7 +131,7 @@ pub enum Flaw {
     /// This replica's link is down, but its master has another replica.
     NoLink(u16),
     /// The cluster took this many seconds to recover from the second fault.
-    AgainSlow(u64),
+    SlowRecovery(u64),
     /// This server is not running, although it could be started.
     Stopped(u16),
     /// A replica that could be started is not running, and its master has no other working replica.
@@ -146,11 +146,11 @@ pub enum Flaw {
     /// This job is needed, and was stopped.
     JobStopped(String),
     /// This many writes failed after the alert was closed, and then the errors stopped.
-    Late(u64),
+    LateErrors(u64),
     /// This many writes failed, more than the drill allows.
-    Slow(u64),
+    TooManyErrors(u64),
     /// The user closed the alert without inspecting the cluster.
-    Unseen,
+    NotInspected,
 }
 
 /// A verdict with its reasons.
@@ -164,8 +164,8 @@ pub struct Judgement {
 impl Rules {
     /// The directives that the judge asks each server for.
     pub fn directives(&self) -> impl Iterator<Item = &str> {
-        self.needs.iter().filter_map(|requirement| match requirement {
-            Requirement::Same(name) | Requirement::Written(name) => Some(name.as_str()),
+        self.requirements.iter().filter_map(|requirement| match requirement {
+            Requirement::SameValue(name) | Requirement::Persisted(name) => Some(name.as_str()),
             Requirement::Replicas | Requirement::Restarts | Requirement::Job(_) => None,
         })
     }
@@ -174,7 +174,7 @@ impl Rules {
 impl Machine {
     /// The machine with the most masters. The first one wins a tie.
     #[must_use]
-    pub fn fullest<'a>(machines: &'a [Self], servers: &[Server]) -> Option<&'a Self> {
+    pub fn with_most_masters<'a>(machines: &'a [Self], servers: &[Server]) -> Option<&'a Self> {
         let masters = |machine: &&Self| {
             servers
                 .iter()
@@ -194,7 +194,7 @@ impl Server {
 
     /// Whether the server claims or imports this slot.
     #[must_use]
-    pub fn is_home_of(&self, slot: Slot) -> bool {
+    pub fn owns_or_imports(&self, slot: Slot) -> bool {
         self.view.as_ref().is_some_and(|view| {
             view.myself().slots.iter().any(|(first, last)| (*first..=*last).contains(&slot))
                 || view.importing.iter().any(|(open, _)| *open == slot)
@@ -203,7 +203,7 @@ impl Server {
 
     /// Whether the server is running as a master, with or without slots.
     #[must_use]
-    pub fn has_own_data(&self) -> bool {
+    pub fn has_master_role(&self) -> bool {
         self.view.as_ref().is_some_and(|view| !view.myself().is_replica)
     }
 
@@ -214,7 +214,7 @@ impl Server {
 
 impl Verdict {
     /// All verdicts, best first.
-    pub const ALL: [Self; 4] = [Self::Quiet, Self::Holds, Self::Lost, Self::Rings];
+    pub const ALL: [Self; 4] = [Self::Quiet, Self::Holds, Self::Lost, Self::Unresolved];
 
     /// The inverse of [`Verdict::id`].
     #[must_use]
@@ -229,14 +229,14 @@ impl Verdict {
             Self::Quiet => "quiet",
             Self::Holds => "holds",
             Self::Lost => "lost",
-            Self::Rings => "rings",
+            Self::Unresolved => "rings",
         }
     }
 
     /// The translated name.
     #[must_use]
-    pub fn say(self, messages: Messages) -> String {
-        messages.say(&format!("verdict-{}", self.id()))
+    pub fn label(self, messages: Messages) -> String {
+        messages.text(&format!("verdict-{}", self.id()))
     }
 }
 
@@ -247,24 +247,24 @@ impl Flaw {
         match self {
             Self::Failing(_)
             | Self::Uncovered(_)
-            | Self::Open(_)
+            | Self::OpenSlot(_)
             | Self::NotRestarted(_)
             | Self::Differs(..)
-            | Self::Unwritten(..)
+            | Self::NotPersisted(..)
             | Self::Unmet(_)
-            | Self::AgainDown(_)
-            | Self::AgainLost(_) => Verdict::Rings,
+            | Self::SecondFaultOutage(_)
+            | Self::SecondFaultLoss(_) => Verdict::Unresolved,
             Self::Lost(_) => Verdict::Lost,
             Self::Orphaned(..)
             | Self::LastReplicaStopped { .. }
             | Self::NoReplica(_)
             | Self::NoLink(_)
-            | Self::AgainSlow(_)
+            | Self::SlowRecovery(_)
             | Self::Stopped(_)
             | Self::JobStopped(_)
-            | Self::Late(_)
-            | Self::Slow(_)
-            | Self::Unseen => Verdict::Holds,
+            | Self::LateErrors(_)
+            | Self::TooManyErrors(_)
+            | Self::NotInspected => Verdict::Holds,
         }
     }
 
@@ -274,56 +274,56 @@ impl Flaw {
         match self {
             Self::Failing(_) => "failing",
             Self::Uncovered(_) => "uncovered",
-            Self::Open(_) => "open",
+            Self::OpenSlot(_) => "open",
             Self::NotRestarted(_) => "not-restarted",
             Self::Differs(..) => "differs",
-            Self::Unwritten(..) => "unwritten",
+            Self::NotPersisted(..) => "unwritten",
             Self::Unmet(_) => "unmet",
-            Self::AgainDown(_) => "again-down",
-            Self::AgainSlow(_) => "again-slow",
+            Self::SecondFaultOutage(_) => "again-down",
+            Self::SlowRecovery(_) => "again-slow",
             Self::NoLink(_) => "no-link",
-            Self::AgainLost(_) => "again-lost",
+            Self::SecondFaultLoss(_) => "again-lost",
             Self::Lost(_) => "lost",
             Self::NoReplica(_) => "no-replica",
             Self::Stopped(_) | Self::LastReplicaStopped { .. } => "stopped",
             Self::Orphaned(..) => "orphaned",
             Self::JobStopped(_) => "job-stopped",
-            Self::Late(_) => "late",
-            Self::Slow(_) => "slow",
-            Self::Unseen => "unseen",
+            Self::LateErrors(_) => "late",
+            Self::TooManyErrors(_) => "slow",
+            Self::NotInspected => "unseen",
         }
     }
 
     /// Describes the flaw in one sentence.
     #[must_use]
-    pub fn say(&self, messages: Messages) -> String {
+    pub fn describe(&self, messages: Messages) -> String {
         let id = format!("flaw-{}", self.id());
         match self {
             Self::Failing(name) | Self::Unmet(name) | Self::JobStopped(name) => {
-                messages.with(&id, &[("name", name)])
+                messages.format(&id, &[("name", name)])
             }
             Self::Uncovered(n) | Self::NoReplica(n) | Self::NoLink(n) | Self::Stopped(n) => {
                 messages.count(&id, n)
             }
             Self::LastReplicaStopped { replica, master } => {
-                messages.with("flaw-last-replica", &[("replica", replica), ("master", master)])
+                messages.format("flaw-last-replica", &[("replica", replica), ("master", master)])
             }
-            Self::Orphaned(port, keys) => messages.with(&id, &[("port", port), ("n", keys)]),
-            Self::Open(slot) => messages.count(&id, slot),
+            Self::Orphaned(port, keys) => messages.format(&id, &[("port", port), ("n", keys)]),
+            Self::OpenSlot(slot) => messages.count(&id, slot),
             Self::NotRestarted(ports) => {
-                messages.with(&id, &[("ports", &messages.enumerate(ports))])
+                messages.format(&id, &[("ports", &messages.join_names(ports))])
             }
-            Self::Differs(port, name) => messages.with(&id, &[("ports", port), ("name", name)]),
-            Self::Unwritten(ports, name) => {
-                messages.with(&id, &[("ports", &messages.enumerate(ports)), ("name", name)])
+            Self::Differs(port, name) => messages.format(&id, &[("ports", port), ("name", name)]),
+            Self::NotPersisted(ports, name) => {
+                messages.format(&id, &[("ports", &messages.join_names(ports)), ("name", name)])
             }
-            Self::AgainDown(n)
-            | Self::AgainSlow(n)
-            | Self::AgainLost(n)
+            Self::SecondFaultOutage(n)
+            | Self::SlowRecovery(n)
+            | Self::SecondFaultLoss(n)
             | Self::Lost(n)
-            | Self::Late(n)
-            | Self::Slow(n) => messages.count(&id, n),
-            Self::Unseen => messages.say(&id),
+            | Self::LateErrors(n)
+            | Self::TooManyErrors(n) => messages.count(&id, n),
+            Self::NotInspected => messages.text(&id),
         }
     }
 }
@@ -331,20 +331,20 @@ impl Flaw {
 impl Judgement {
     /// Applies the drill's rules to the findings.
     #[must_use]
-    pub fn of(drill: &Drill, findings: &Findings) -> Self {
+    pub fn new(drill: &Drill, findings: &Findings) -> Self {
         let rules = &drill.script.rules;
         let mut flaws: Vec<Flaw> = findings.failing.iter().cloned().map(Flaw::Failing).collect();
         flaws.extend(slot_flaws(&findings.servers));
         flaws.extend(findings.unmet.iter().cloned().map(Flaw::Unmet));
-        match findings.again {
-            Some(second_fault) if !second_fault.is_served => {
-                flaws.push(Flaw::AgainDown(second_fault.impact.bad_seconds));
+        match findings.second_fault {
+            Some(second_fault) if !second_fault.has_recovered => {
+                flaws.push(Flaw::SecondFaultOutage(second_fault.impact.bad_seconds));
             }
             Some(second_fault) if second_fault.impact.lost > IN_FLIGHT_MAX => {
-                flaws.push(Flaw::AgainLost(second_fault.impact.lost));
+                flaws.push(Flaw::SecondFaultLoss(second_fault.impact.lost));
             }
             Some(second_fault) if second_fault.impact.bad_seconds > FAILOVER_MAX_S => {
-                flaws.push(Flaw::AgainSlow(second_fault.impact.bad_seconds));
+                flaws.push(Flaw::SlowRecovery(second_fault.impact.bad_seconds));
             }
             Some(_) | None => {}
         }
@@ -354,20 +354,27 @@ impl Judgement {
         let with_orphans = findings.servers.iter().filter(|server| server.orphaned_keys > 0);
         flaws.extend(with_orphans.map(|server| Flaw::Orphaned(server.port, server.orphaned_keys)));
         flaws.extend(
-            rules.needs.iter().flat_map(|requirement| requirement_flaws(requirement, findings)),
+            rules
+                .requirements
+                .iter()
+                .flat_map(|requirement| requirement_flaws(requirement, findings)),
         );
-        let idle =
-            findings.servers.iter().filter(|server| server.view.is_none() && !server.is_away);
+        let idle = findings
+            .servers
+            .iter()
+            .filter(|server| server.view.is_none() && !server.is_unreachable);
         flaws.extend(idle.map(|server| stopped_flaw(server.port, &findings.servers)));
         if findings.failing.is_none() {
-            flaws.extend((findings.late_errors > 0).then_some(Flaw::Late(findings.late_errors)));
+            flaws.extend(
+                (findings.late_errors > 0).then_some(Flaw::LateErrors(findings.late_errors)),
+            );
             flaws.extend(
                 (findings.impact.errors > rules.errors_max)
-                    .then_some(Flaw::Slow(findings.impact.errors)),
+                    .then_some(Flaw::TooManyErrors(findings.impact.errors)),
             );
         }
         if flaws.is_empty() && !findings.has_looked {
-            flaws.push(Flaw::Unseen);
+            flaws.push(Flaw::NotInspected);
         }
         flaws.sort_by_key(|flaw| std::cmp::Reverse(flaw.verdict()));
         Self { flaws, lost: findings.impact.lost }
@@ -388,7 +395,7 @@ impl Judgement {
                     .count(if self.lost == 0 { "flawless" } else { "loss-kept-down" }, self.lost),
             ];
         }
-        self.reported().map(|flaw| flaw.say(messages)).collect()
+        self.reported().map(|flaw| flaw.describe(messages)).collect()
     }
 
     /// The flaws, except a missing replica that a stopped last replica already explains.
@@ -408,7 +415,13 @@ impl Judgement {
     #[must_use]
     pub fn verdict_ignoring_time(&self) -> Verdict {
         let depends_on_speed = |flaw: &Flaw| {
-            matches!(flaw, Flaw::Slow(_) | Flaw::Late(_) | Flaw::AgainSlow(_) | Flaw::Unseen)
+            matches!(
+                flaw,
+                Flaw::TooManyErrors(_)
+                    | Flaw::LateErrors(_)
+                    | Flaw::SlowRecovery(_)
+                    | Flaw::NotInspected
+            )
         };
         self.flaws.iter().find(|flaw| !depends_on_speed(flaw)).map_or(Verdict::Quiet, Flaw::verdict)
     }
@@ -417,21 +430,21 @@ impl Judgement {
 impl ClientImpact {
     /// Formats the numbers: `16 failed writes in 2 s, none lost`.
     #[must_use]
-    pub fn say(self, messages: Messages) -> String {
+    pub fn describe(self, messages: Messages) -> String {
         let errors = match self.errors {
-            0 => messages.say("no-errors"),
-            n => messages.with(
+            0 => messages.text("no-errors"),
+            n => messages.format(
                 "errors-in",
                 &[("errors", &messages.count("n-errors", n)), ("seconds", &self.bad_seconds)],
             ),
         };
         let lost = if self.lost == 0 {
-            messages.say("none-lost")
+            messages.text("none-lost")
         } else {
             messages.count("n-lost", self.lost)
         };
         let stale = (self.stale > 0).then(|| messages.count("n-stale", self.stale));
-        messages.list([errors, lost].into_iter().chain(stale))
+        messages.join_phrases([errors, lost].into_iter().chain(stale))
     }
 }
 
@@ -439,20 +452,24 @@ impl Findings {
     /// Formats the impact. It omits "none lost" while the cluster is down, because that is not
     /// known yet.
     #[must_use]
-    pub fn say(&self, messages: Messages) -> String {
+    pub fn describe(&self, messages: Messages) -> String {
         if self.failing.is_none() || self.impact.lost > 0 {
-            return self.impact.say(messages);
+            return self.impact.describe(messages);
         }
         messages
-            .with("errors-go-on", &[("errors", &messages.count("n-errors", self.impact.errors))])
+            .format("errors-go-on", &[("errors", &messages.count("n-errors", self.impact.errors))])
     }
 }
 
 impl SecondFault {
     /// Formats the impact, or says that the cluster stays down.
     #[must_use]
-    pub fn say(self, messages: Messages) -> String {
-        if self.is_served { self.impact.say(messages) } else { messages.say("stays-down") }
+    pub fn describe(self, messages: Messages) -> String {
+        if self.has_recovered {
+            self.impact.describe(messages)
+        } else {
+            messages.text("stays-down")
+        }
     }
 }
 
@@ -466,14 +483,16 @@ fn slot_flaws(servers: &[Server]) -> impl Iterator<Item = Flaw> {
     }
     let open = views().flat_map(|view| view.migrating.iter().chain(&view.importing)).next();
     let uncovered = (owned.len() < SLOTS).then(|| Flaw::Uncovered(SLOTS - owned.len()));
-    uncovered.into_iter().chain(open.map(|(slot, _)| Flaw::Open(*slot)))
+    uncovered.into_iter().chain(open.map(|(slot, _)| Flaw::OpenSlot(*slot)))
 }
 
 /// Whether a replica has a working link to this master.
 fn has_linked_replica(master: &Server, servers: &[Server]) -> bool {
     let id = master.view.as_ref().map(|view| view.id);
-    let mut views =
-        servers.iter().filter(|server| !server.is_away).filter_map(|server| server.view.as_ref());
+    let mut views = servers
+        .iter()
+        .filter(|server| !server.is_unreachable)
+        .filter_map(|server| server.view.as_ref());
     views.any(|view| view.myself().master == id && view.repl.link == MasterLink::Up)
 }
 
@@ -494,7 +513,7 @@ fn stopped_flaw(port: u16, servers: &[Server]) -> Flaw {
 }
 
 fn requirement_flaws(requirement: &Requirement, findings: &Findings) -> Vec<Flaw> {
-    let servers = || findings.servers.iter().filter(|server| !server.is_away);
+    let servers = || findings.servers.iter().filter(|server| !server.is_unreachable);
     let ports = |filter: &dyn Fn(&Server) -> bool| {
         let mut ports: Vec<u16> =
             servers().filter(|server| filter(server)).map(|server| server.port).collect();
@@ -518,9 +537,8 @@ fn requirement_flaws(requirement: &Requirement, findings: &Findings) -> Vec<Flaw
             return link_down.into_iter().flatten().map(Flaw::NoLink).collect();
         }
         Requirement::Restarts => ports(&|server| !server.was_started).map(Flaw::NotRestarted),
-        Requirement::Same(name) => {
-            let value =
-                |server: &Server| server.setting(name).map(|server| server.in_force.clone());
+        Requirement::SameValue(name) => {
+            let value = |server: &Server| server.setting(name).map(|server| server.current.clone());
             let same_value_count =
                 |one: &&Server| servers().filter(|other| value(other) == value(one)).count();
             let outlier = servers()
@@ -528,10 +546,10 @@ fn requirement_flaws(requirement: &Requirement, findings: &Findings) -> Vec<Flaw
                 .filter(|outlier| same_value_count(outlier) < servers().count());
             outlier.map(|outlier| Flaw::Differs(outlier.port, name.clone()))
         }
-        Requirement::Written(name) => ports(&|server| {
-            server.setting(name).is_some_and(|server| server.in_force != server.on_disk)
+        Requirement::Persisted(name) => ports(&|server| {
+            server.setting(name).is_some_and(|server| server.current != server.on_disk)
         })
-        .map(|ports| Flaw::Unwritten(ports, name.clone())),
+        .map(|ports| Flaw::NotPersisted(ports, name.clone())),
         Requirement::Job(name) => {
             findings.stopped_jobs.contains(name).then(|| Flaw::JobStopped(name.clone()))
         }

@@ -27,23 +27,23 @@ const LINE_MAX: usize = 500;
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct LineResult {
     /// The actions for the lesson's player to repeat.
-    pub keyed: TypedLine,
+    pub typed: TypedLine,
     /// The terminal's output.
-    pub said: String,
+    pub output: String,
     /// The prompt for the next line.
     pub prompt: String,
 }
 
 /// The shell of a lesson, which keeps its state between lines.
 #[derive(Debug, Default)]
-pub struct Practice(Shell);
+pub struct LessonShell(Shell);
 
-impl Practice {
+impl LessonShell {
     /// Runs a line.
     ///
     /// # Errors
     /// If the simulator rejects the plan.
-    pub fn obey(&mut self, request: LineRequest) -> Result<LineResult, DrillError> {
+    pub fn execute(&mut self, request: LineRequest) -> Result<LineResult, DrillError> {
         let LineRequest { line, lang, is_first, plan, journal, at } = request;
         let messages = Messages(Lang::of_id(&lang).unwrap_or(Lang::FIRST));
         let done = journal.len();
@@ -66,8 +66,8 @@ impl Practice {
                 0
             });
             let since = |then: Instant| then.as_micros() - at.as_micros();
-            if drill_world.now().ms_since(at) > TypedLine::LASTS_MAX_MS {
-                output = messages.count("practice-too-long", TypedLine::LASTS_MAX_MS / 1000);
+            if drill_world.now().ms_since(at) > TypedLine::MAX_DURATION_MS {
+                output = messages.count("practice-too-long", TypedLine::MAX_DURATION_MS / 1000);
             } else {
                 let new = drill_world.world.journal().iter().skip(done);
                 typed.actions = new.map(|entry| (since(entry.at), entry.action.clone())).collect();
@@ -76,13 +76,13 @@ impl Practice {
                     && typed.actions.iter().any(|(_, action)| matches!(action, Action::Kill(_)))
                 {
                     output =
-                        format!("{output}\n{}", messages.say("practice-time")).trim().to_owned();
+                        format!("{output}\n{}", messages.text("practice-time")).trim().to_owned();
                 }
-                typed.lasts_us = since(drill_world.now());
+                typed.duration_us = since(drill_world.now());
                 self.0 = shell;
             }
         }
-        Ok(LineResult { keyed: typed, said: output, prompt: self.0.prompt().to_string() })
+        Ok(LineResult { typed, output, prompt: self.0.prompt().to_string() })
     }
 }
 
@@ -90,15 +90,15 @@ impl Practice {
 fn drill(plan: Plan, journal: Vec<TimedAction>, at: Instant, messages: Messages) -> Drill {
     let fault = |TimedAction { at, action }| Fault { at, action, job: None };
     let faults = journal.into_iter().map(fault).collect();
-    let script = Script { faults, open: at, ..Script::new(plan) };
+    let script = Script { faults, alert_at: at, ..Script::new(plan) };
     let (source, variant) = (Source::Folder(String::new()), Variant::default());
     Drill {
         source,
         variant,
         script,
         story: Story::default(),
-        words: messages,
-        good: Vec::new(),
+        messages,
+        solution: Vec::new(),
         folder: None,
     }
 }

@@ -7,7 +7,7 @@ use std::{collections::BTreeMap, fmt, rc::Rc};
 
 use slotscope_core::time::Instant;
 
-use super::{Messages, clock};
+use super::{Messages, format_clock};
 
 /// A line that a server logs again within this time is a repetition.
 const REPEAT_MS: u64 = 6000;
@@ -29,7 +29,7 @@ impl fmt::Display for LogLine {
     /// Redis's format, with the port in place of the process ID, and without the date.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let Self { at, port, role, text } = self;
-        write!(f, "{port}:{role} {}.{:03} {text}", clock(*at), at.as_millis() % 1000)
+        write!(f, "{port}:{role} {}.{:03} {text}", format_clock(*at), at.as_millis() % 1000)
     }
 }
 
@@ -68,8 +68,8 @@ pub fn fold_log<'a>(
         if repetitions == 0 {
             return line.to_string();
         }
-        let time = clock(to_drill_time(last_at));
-        format!("{line} {}", messages.with("repeated", &[("n", &repetitions), ("time", &time)]))
+        let time = format_clock(to_drill_time(last_at));
+        format!("{line} {}", messages.format("repeated", &[("n", &repetitions), ("time", &time)]))
     };
     folded.into_iter().map(format).collect::<Vec<_>>().join("\n")
 }

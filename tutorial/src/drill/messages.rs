@@ -18,43 +18,43 @@ pub struct Messages(pub Lang);
 impl Messages {
     /// A message without variables. Backticks mark commands.
     #[must_use]
-    pub fn say(self, id: &str) -> String {
-        self.with(id, &[])
+    pub fn text(self, id: &str) -> String {
+        self.format(id, &[])
     }
 
     /// A message whose only variable is `$n`.
     #[must_use]
     pub fn count(self, id: &str, n: impl Display) -> String {
-        self.with(id, &[("n", &n)])
+        self.format(id, &[("n", &n)])
     }
 
     /// A message with named variables.
     #[must_use]
-    pub fn with(self, id: &str, args: &Args<'_>) -> String {
+    pub fn format(self, id: &str, args: &Args<'_>) -> String {
         CATALOG.format(self.0, id, args)
     }
 
     /// Joins names or numbers. Some languages use a special comma for them.
     #[must_use]
-    pub fn enumerate(self, items: impl IntoIterator<Item = impl Display>) -> String {
+    pub fn join_names(self, items: impl IntoIterator<Item = impl Display>) -> String {
         self.join(items, "name-separator")
     }
 
     /// Joins phrases with the language's comma.
     #[must_use]
-    pub fn list(self, items: impl IntoIterator<Item = impl Display>) -> String {
+    pub fn join_phrases(self, items: impl IntoIterator<Item = impl Display>) -> String {
         self.join(items, "phrase-separator")
     }
 
     fn join(self, items: impl IntoIterator<Item = impl Display>, separator_id: &str) -> String {
         let items: Vec<String> = items.into_iter().map(|item| item.to_string()).collect();
-        items.join(&self.say(separator_id))
+        items.join(&self.text(separator_id))
     }
 }
 
 /// Formats a time on the drill's clock: `00:01:52`.
 #[must_use]
-pub fn clock(at: Instant) -> String {
+pub fn format_clock(at: Instant) -> String {
     let seconds = at.as_millis() / 1000;
     format!("{:02}:{:02}:{:02}", seconds / 3600, seconds / 60 % 60, seconds % 60)
 }

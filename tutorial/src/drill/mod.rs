@@ -42,25 +42,25 @@ mod variant;
 mod world;
 
 pub use debrief::{Debrief, TurningPoint};
-pub use effect::Price;
+pub use effect::LineEffect;
 pub use error::{DrillError, FileError};
-pub use folder::{Folder, of_month};
+pub use folder::{Folder, monthly_drill};
 pub use judge::{ClientImpact, Findings, Flaw, Judgement, SecondFault, Server, Setting, Verdict};
-pub use lesson_shell::{LineResult, Practice};
+pub use lesson_shell::{LessonShell, LineResult};
 pub use log::{LogLine, fold_log};
-pub use messages::{Messages, clock};
-pub use monitoring::{Second, WriteTimeline};
+pub use messages::{Messages, format_clock};
+pub use monitoring::{WriteCounts, WriteTimeline};
 pub use names::ServerNames;
 pub use observation::{GRACE_MS, ObservedCluster, observe};
 pub use outcome::Outcome;
 pub use postmortem::PostMortem;
 pub use read_only::is_read_only;
-pub use recording::{Opened, Recording, Source, Step};
+pub use recording::{DecodedRecording, Recording, Source, Step};
 pub use script::{Fault, FaultTarget, Job, Machine, Requirement, Rules, Script};
 pub use session::{DrillSession, Entry, HINT_MS, LINE_MS, STAGE_MS};
 pub use shell::Prompt;
 pub use story::{Procedure, Story};
-pub use tools::{APP_MS, sleep_ms};
+pub use tools::{APP_WINDOW_MS, sleep_ms};
 pub use variant::Variant;
 pub use world::Scene;
 
@@ -81,9 +81,9 @@ pub struct Drill {
     /// The texts of this drill.
     pub story: Story,
     /// The messages that all drills share, in the same language.
-    pub words: Messages,
+    pub messages: Messages,
     /// The steps of the model solution, `good.run`.
-    pub good: Vec<Step>,
+    pub solution: Vec<Step>,
     /// The source files, from which other twists are loaded.
     folder: Option<Arc<Folder>>,
 }
@@ -93,7 +93,7 @@ impl Drill {
     ///
     /// # Errors
     /// The first mistake, with its file and line.
-    pub fn read(folder: &Folder, variant: &Variant, lang: Lang) -> Result<Self, FileError> {
+    pub fn load(folder: &Folder, variant: &Variant, lang: Lang) -> Result<Self, FileError> {
         let twist = variant.twist.as_deref();
         let file = |names: &[String]| {
             let found = names.iter().find_map(|name| Some((name.clone(), folder.file(name)?)));
@@ -112,7 +112,7 @@ impl Drill {
         let story = story.resolve_procedures(lang);
         let (name, text) = file(&[format!("good@{}.run", twist.unwrap_or("")), "good.run".into()])?;
         let good =
-            Step::read_all(&ports.apply(text)).map_err(|error| error.in_file(folder, &name))?;
+            Step::parse_all(&ports.apply(text)).map_err(|error| error.in_file(folder, &name))?;
         let source = Source::Folder(folder.id.clone());
         let folder = Some(Arc::new(folder.clone()));
         Ok(Self {
@@ -120,8 +120,8 @@ impl Drill {
             variant: variant.clone(),
             script,
             story,
-            words: Messages(lang),
-            good,
+            messages: Messages(lang),
+            solution: good,
             folder,
         })
     }
@@ -130,13 +130,13 @@ impl Drill {
     ///
     /// # Errors
     /// If this version lacks the drill, or the recorded outage is not usable.
-    pub fn of_recording(recording: &Recording, lang: Lang) -> Result<Self, DrillError> {
+    pub fn from_recording(recording: &Recording, lang: Lang) -> Result<Self, DrillError> {
         match &recording.source {
-            Source::Own(outage) => pasted_outage::drill(outage, lang),
+            Source::Pasted(outage) => pasted_outage::drill(outage, lang),
             Source::Folder(id) => {
                 let unknown = || DrillError::UnknownDrill(Messages(lang), id.clone());
-                let folder = Folder::named(id).ok_or_else(unknown)?;
-                Self::read(&folder, &recording.variant, lang).map_err(|_| unknown())
+                let folder = Folder::find(id).ok_or_else(unknown)?;
+                Self::load(&folder, &recording.variant, lang).map_err(|_| unknown())
             }
         }
     }
@@ -144,7 +144,7 @@ impl Drill {
     /// Replaces the ports in a text that was written for `folder`, such as a run, with those of
     /// `variant`.
     #[must_use]
-    pub fn recast(folder: &Folder, variant: &Variant, text: &str) -> String {
+    pub fn remap_ports(folder: &Folder, variant: &Variant, text: &str) -> String {
         let script =
             folder.file("plan.txt").map(|plan| Script::parse(plan, variant.twist.as_deref()));
         script
@@ -154,7 +154,7 @@ impl Drill {
 
     /// The next cause behind the same alert, on other ports; `None` if there is only one.
     #[must_use]
-    pub fn other_cause(&self) -> Option<Variant> {
+    pub fn next_variant(&self) -> Option<Variant> {
         let twists = &self.script.twists;
         let current = twists.iter().position(|name| Some(name) == self.variant.twist.as_ref());
         let twist = twists.get(current.map_or(0, |index| index + 1)).cloned();

@@ -19,7 +19,7 @@ const REAPPEAR_MS: u64 = 200;
 
 /// The writes of one second.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Second {
+pub struct WriteCounts {
     /// The number of acknowledged writes.
     pub ok: u16,
     /// The number of failed writes.
@@ -30,7 +30,7 @@ pub struct Second {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct WriteTimeline {
     /// Each second from 00:00:00 on.
-    pub seconds: Vec<Second>,
+    pub seconds: Vec<WriteCounts>,
     /// The times at which the lost writes were acknowledged, in ascending order. Empty until the
     /// run is judged.
     pub lost: Vec<Instant>,
@@ -151,7 +151,7 @@ impl Monitoring {
         ClientImpact {
             lost: self.missed.iter().filter(|(at, _)| *at >= since).count() as u64,
             stale: self.stale.iter().filter(|at| **at >= since).count() as u64,
-            ..ClientImpact::of_errors(self.errors(since).map(|(at, _)| at))
+            ..ClientImpact::from_errors(self.errors(since).map(|(at, _)| at))
         }
     }
 
@@ -188,9 +188,9 @@ impl Monitoring {
 
     pub(super) fn timeline(&self, now: Instant) -> WriteTimeline {
         let second = |at: Instant| usize::try_from(at.as_millis() / 1000).unwrap_or(0);
-        let mut seconds = vec![Second::default(); second(now) + 1];
+        let mut seconds = vec![WriteCounts::default(); second(now) + 1];
         for (at, error) in &self.writes {
-            if let Some(Second { ok, failed }) = seconds.get_mut(second(*at)) {
+            if let Some(WriteCounts { ok, failed }) = seconds.get_mut(second(*at)) {
                 let count = if error.is_some() { failed } else { ok };
                 *count = count.saturating_add(1);
             }

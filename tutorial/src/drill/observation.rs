@@ -68,7 +68,7 @@ pub fn observe<C: ObservedCluster>(
     script: &Script,
 ) -> (Findings, BTreeSet<C::Write>) {
     let rules = &script.rules;
-    cluster.run_until(cluster.now().max(rules.settles).plus_ms(GRACE_MS));
+    cluster.run_until(cluster.now().max(rules.settles_at).plus_ms(GRACE_MS));
     let mut watch = || {
         let start = cluster.now();
         cluster.run_until(start.plus_ms(rules.quiet_ms));
@@ -76,23 +76,13 @@ pub fn observe<C: ObservedCluster>(
     };
     let late_errors = watch().len() as u64;
     let failing = if late_errors == 0 { None } else { watch().pop() };
-    let lost = cluster.lost_writes(script.open);
-    let impact = ClientImpact { lost: lost.len() as u64, ..cluster.impact(script.open) };
+    let lost = cluster.lost_writes(script.alert_at);
+    let impact = ClientImpact { lost: lost.len() as u64, ..cluster.impact(script.alert_at) };
     let mut servers = cluster.servers();
     cluster.count_orphaned_keys(&mut servers);
-    let second_fault = (failing.is_none() && !rules.again.is_empty())
+    let second_fault = (failing.is_none() && !rules.second_fault.is_empty())
         .then(|| run_second_fault(cluster.prepare_second_fault(), script, &lost));
-    (
-        Findings {
-            impact,
-            late_errors,
-            failing,
-            servers,
-            again: second_fault,
-            ..Findings::default()
-        },
-        lost,
-    )
+    (Findings { impact, late_errors, failing, servers, second_fault, ..Findings::default() }, lost)
 }
 
 fn run_second_fault<C: ObservedCluster>(
@@ -101,15 +91,15 @@ fn run_second_fault<C: ObservedCluster>(
     lost_before: &BTreeSet<C::Write>,
 ) -> SecondFault {
     let start = cluster.now();
-    for (delay_ms, target) in &script.rules.again {
+    for (delay_ms, target) in &script.rules.second_fault {
         cluster.run_until(start.plus_ms(*delay_ms));
         let actions: Vec<Action> = match target {
-            FaultTarget::Does(action) => vec![action.clone()],
-            FaultTarget::Owner(slot) => {
+            FaultTarget::Action(action) => vec![action.clone()],
+            FaultTarget::SlotOwner(slot) => {
                 cluster.slot_owner(*slot).into_iter().map(Action::Kill).collect()
             }
-            FaultTarget::Fullest => {
-                let machine = Machine::fullest(&script.machines, &cluster.servers());
+            FaultTarget::MachineWithMostMasters => {
+                let machine = Machine::with_most_masters(&script.machines, &cluster.servers());
                 let ports = machine.into_iter().flat_map(|machine| &machine.ports);
                 ports.filter_map(|port| script.host(*port)).map(Action::Kill).collect()
             }
@@ -129,5 +119,5 @@ fn run_second_fault<C: ObservedCluster>(
         cluster.run_until(now.plus_ms(ERROR_FREE_MS));
     };
     let lost = cluster.lost_writes(start).difference(lost_before).count() as u64;
-    SecondFault { impact: ClientImpact { lost, ..cluster.impact(start) }, is_served }
+    SecondFault { impact: ClientImpact { lost, ..cluster.impact(start) }, has_recovered: is_served }
 }

@@ -12,7 +12,7 @@ use super::{
     ClientImpact, Findings, Judgement, ObservedCluster, Server, Setting, WriteTimeline,
     monitoring::AckedWrite, observe, world::DrillWorld,
 };
-use crate::predicate::Facts;
+use crate::predicate::WorldState;
 
 /// The maximum number of lost writes for which all servers are searched.
 const SEARCHED_WRITES_MAX: usize = 300;
@@ -25,9 +25,9 @@ pub struct Outcome {
     /// The verdict and its reasons.
     pub judgement: Judgement,
     /// The writes, up to the end of the quiet period.
-    pub strip: WriteTimeline,
+    pub timeline: WriteTimeline,
     /// The time at which the user closed the alert.
-    pub left_at: Instant,
+    pub closed_at: Instant,
     /// The number of lost writes that some server still stores.
     pub(super) recoverable: u64,
 }
@@ -40,7 +40,7 @@ pub(super) fn close_alert(drill_world: &mut DrillWorld, has_looked: bool) -> Out
     drill_world.act(Action::Interrupt);
     let (findings, lost) = observe(drill_world, &drill.script);
     drill_world.forget_records();
-    let facts = Facts::of(&drill_world.world);
+    let facts = WorldState::capture(&drill_world.world);
     let unmet = drill.script.rules.checks.iter().filter(|(_, check)| !check.holds_in(&facts));
     let findings = Findings {
         stopped_jobs: drill_world.stopped.clone(),
@@ -58,10 +58,10 @@ pub(super) fn close_alert(drill_world: &mut DrillWorld, has_looked: bool) -> Out
         ..drill_world.monitoring.timeline(drill_world.now())
     };
     Outcome {
-        judgement: Judgement::of(&drill, &findings),
+        judgement: Judgement::new(&drill, &findings),
         findings,
-        strip: timeline,
-        left_at,
+        timeline,
+        closed_at: left_at,
         recoverable,
     }
 }
@@ -97,19 +97,19 @@ impl ObservedCluster for DrillWorld {
                 let in_force = world.directives(host).and_then(|config| config.value(name));
                 Some(Setting {
                     name: name.into(),
-                    in_force: in_force.unwrap_or_else(|| on_disk.clone()),
+                    current: in_force.unwrap_or_else(|| on_disk.clone()),
                     on_disk,
                 })
             };
             Server {
                 port,
                 view: world.snapshot(host),
-                is_away: script.is_away(port, self.now()),
+                is_unreachable: script.is_unreachable(port, self.now()),
                 was_started: self
                     .monitoring
                     .starts
                     .iter()
-                    .any(|(at, started)| *started == host && *at >= script.open),
+                    .any(|(at, started)| *started == host && *at >= script.alert_at),
                 orphaned_keys: 0,
                 settings: script.rules.directives().filter_map(setting).collect(),
             }
@@ -120,9 +120,9 @@ impl ObservedCluster for DrillWorld {
     fn count_orphaned_keys(&self, servers: &mut [Server]) {
         let slots = self.monitoring.written_slots();
         for (host, server) in
-            (0..).map(HostIdx).zip(servers).filter(|(_, server)| server.has_own_data())
+            (0..).map(HostIdx).zip(servers).filter(|(_, server)| server.has_master_role())
         {
-            let foreign = slots.iter().filter(|slot| !server.is_home_of(**slot));
+            let foreign = slots.iter().filter(|slot| !server.owns_or_imports(**slot));
             let count = |slot: &Slot| self.world.keys_in(host, *slot).len() as u64;
             server.orphaned_keys = foreign.map(count).sum();
         }

@@ -36,7 +36,7 @@ pub struct Outage {
     /// The servers that died, by their ports in [`servers`].
     pub died: Vec<u16>,
     /// Whether the dead servers cannot be started again.
-    pub is_for_good: bool,
+    pub is_permanent: bool,
 }
 
 /// A pasted server that the user can mark as dead.
@@ -71,7 +71,7 @@ pub fn servers(paste: &str, lang: Lang) -> Result<(Vec<Candidate>, Vec<String>),
 ///
 /// # Errors
 /// As [`servers`].
-pub fn named(paste: &str, word: &str, lang: Lang) -> Result<Vec<u16>, DrillError> {
+pub fn find_servers(paste: &str, word: &str, lang: Lang) -> Result<Vec<u16>, DrillError> {
     Ok(ServerNames::find(&parse_paste(paste, lang)?.names, word))
 }
 
@@ -84,54 +84,56 @@ pub fn drill(outage: &Outage, lang: Lang) -> Result<Drill, DrillError> {
     let Paste { nodes, names, .. } = parse_paste(&outage.nodes, lang)?;
     let script = script(outage, &nodes).ok_or(DrillError::NothingDied(messages))?;
     let script = Script { names, ..script };
-    let source = Source::Own(outage.clone());
+    let source = Source::Pasted(outage.clone());
     let (variant, story, good) = (Variant::default(), Story::default(), Vec::new());
-    let mut drill = Drill { source, variant, script, story, words: messages, good, folder: None };
-    let mut session = DrillSession::begin(Rc::new(drill.clone()))?;
+    let mut drill =
+        Drill { source, variant, script, story, messages, solution: good, folder: None };
+    let mut session = DrillSession::start(Rc::new(drill.clone()))?;
     let monitoring = &session.state.drill_world.monitoring;
     let error =
         monitoring.errors(ALERT_AT.minus_ms(3000)).last().map(|(_, error)| format!("`{error}`"));
     let alert = match error {
-        Some(_) => messages.say("own-alert"),
+        Some(_) => messages.text("own-alert"),
         None => messages.count("own-alert-over", monitoring.impact(FAILURE_AT).errors),
     };
-    drill.good = repair(&mut session, outage);
-    let good = Debrief::of(session).own;
+    drill.solution = repair(&mut session, outage);
+    let good = Debrief::new(session).outcome;
     let rules = &mut drill.script.rules;
     (rules.errors_max, rules.lost_max) =
         (good.findings.impact.errors + DIAGNOSIS_ERRORS, good.findings.impact.lost * 2);
     if good.judgement.flaws.iter().any(|flaw| matches!(flaw, Flaw::NoReplica(_))) {
-        rules.needs.retain(|need| *need != Requirement::Replicas);
+        rules.requirements.retain(|need| *need != Requirement::Replicas);
     }
-    let typed = drill.good.iter().filter_map(|step| match step {
+    let typed = drill.solution.iter().filter_map(|step| match step {
         Step::Line(line) => {
-            Some(format!("`{line}`")).filter(|_| line != FIRST_COMMAND || drill.good.len() == 1)
+            Some(format!("`{line}`")).filter(|_| line != FIRST_COMMAND || drill.solution.len() == 1)
         }
         Step::Wait(_) | Step::Hint | Step::Stage => None,
     });
-    let mut repair_text = vec![messages.with("own-repair", &[("lines", &messages.list(typed))])];
-    repair_text.extend(procedures_note(&drill.good, messages));
-    let died = messages.enumerate(&drill.script.culprits);
+    let mut repair_text =
+        vec![messages.format("own-repair", &[("lines", &messages.join_phrases(typed))])];
+    repair_text.extend(procedures_note(&drill.solution, messages));
+    let died = messages.join_names(&drill.script.culprits);
     let prognosis =
-        messages.say(if outage.is_for_good { "own-permanent" } else { "own-temporary" });
+        messages.text(if outage.is_permanent { "own-permanent" } else { "own-temporary" });
     let named = |node: &NodePlan| Some(format!("{} = {}", node.port, node.runs.own_name()?));
-    let names = messages.list(drill.script.plan.nodes.iter().filter_map(named));
-    let names = (!names.is_empty()).then(|| messages.with("own-names", &[("names", &names)]));
+    let names = messages.join_phrases(drill.script.plan.nodes.iter().filter_map(named));
+    let names = (!names.is_empty()).then(|| messages.format("own-names", &[("names", &names)]));
     drill.story = Story {
-        title: messages.say("own-title"),
-        from: messages.say("own-from"),
+        title: messages.text("own-title"),
+        sender: messages.text("own-from"),
         alert,
         context: error
             .into_iter()
-            .chain([prognosis, messages.say("own-settings")])
+            .chain([prognosis, messages.text("own-settings")])
             .chain(names)
             .collect(),
         hints: vec![
-            messages.say("own-hint-look"),
-            messages.say("own-hint-idea"),
+            messages.text("own-hint-look"),
+            messages.text("own-hint-idea"),
             repair_text.join(" "),
         ],
-        cause: vec![messages.with("own-cause", &[("ports", &died)])],
+        cause: vec![messages.format("own-cause", &[("ports", &died)])],
         repair: repair_text,
         ..Story::default()
     }
@@ -151,8 +153,8 @@ fn procedures_note(good: &[Step], messages: Messages) -> Option<String> {
     let is_typed =
         |text| good.iter().any(|step| matches!(step, Step::Line(line) if line.contains(text)));
     let used = procedures.iter().filter(|(text, _)| is_typed(*text));
-    let markers = messages.enumerate(used.map(|(_, id)| format!("[repair:{id}]")));
-    (!markers.is_empty()).then(|| messages.with("own-repair-checks", &[("procedures", &markers)]))
+    let markers = messages.join_names(used.map(|(_, id)| format!("[repair:{id}]")));
+    (!markers.is_empty()).then(|| messages.format("own-repair-checks", &[("procedures", &markers)]))
 }
 
 /// The cluster in a paste.
@@ -171,7 +173,7 @@ fn parse_paste(paste: &str, lang: Lang) -> Result<Paste, DrillError> {
     match found.nodes.len() {
         0 => Err(DrillError::NoNodes(messages)),
         1..=SERVERS_MAX => {
-            let remarks = cluster_summary::remarks(lang, &found.nodes, &found.remarks);
+            let remarks = cluster_summary::describe_remarks(lang, &found.nodes, &found.remarks);
             let nodes = sim::machines(found.nodes.clone());
             let names = nodes.iter().filter_map(|node| {
                 let Runs::Known(known) = &node.runs else { return None };
@@ -196,7 +198,7 @@ fn is_down(node: &NodePlan) -> bool {
 fn script(outage: &Outage, nodes: &[NodePlan]) -> Option<Script> {
     let config = vec![("appendonly".into(), "yes".into())];
     let mut script = Script::new(Plan { nodes: nodes.to_vec(), config, ..Plan::cluster(1, 1, 0) });
-    (script.open, script.explained_in) = (ALERT_AT, Some("09".into()));
+    (script.alert_at, script.explained_in) = (ALERT_AT, Some("09".into()));
     for node in nodes {
         let dies = outage.died.contains(&node.port) && !is_down(node);
         if dies {
@@ -207,8 +209,8 @@ fn script(outage: &Outage, nodes: &[NodePlan]) -> Option<Script> {
             });
             script.culprits.push(node.port);
         }
-        if is_down(node) || dies && outage.is_for_good {
-            script.away.push((node.port, Instant::NEVER));
+        if is_down(node) || dies && outage.is_permanent {
+            script.unreachable.push((node.port, Instant::NEVER));
         }
         if let Some(name) = node.runs.own_name().map(machine_of) {
             match script.machines.iter_mut().find(|machine| machine.name == name) {
@@ -223,9 +225,10 @@ fn script(outage: &Outage, nodes: &[NodePlan]) -> Option<Script> {
 /// Repairs the cluster, and returns the steps.
 fn repair(session: &mut DrillSession, outage: &Outage) -> Vec<Step> {
     let script = session.drill().script.clone();
-    let type_in = |session: &mut DrillSession, line: String| drop(session.take(Step::Line(line)));
+    let type_in =
+        |session: &mut DrillSession, line: String| drop(session.execute(Step::Line(line)));
     type_in(session, FIRST_COMMAND.into());
-    for port in script.culprits.iter().filter(|_| !outage.is_for_good) {
+    for port in script.culprits.iter().filter(|_| !outage.is_permanent) {
         type_in(session, format!("start {port}"));
     }
     let masters = script.plan.nodes.iter().filter(|node| !node.slots.is_empty()).count();
@@ -244,7 +247,7 @@ fn repair(session: &mut DrillSession, outage: &Outage) -> Vec<Step> {
         }
     }
     let found = outcome::close_alert(&mut session.state.drill_world.clone(), true);
-    let needs_fix = |flaw: &Flaw| matches!(flaw, Flaw::Uncovered(_) | Flaw::Open(_));
+    let needs_fix = |flaw: &Flaw| matches!(flaw, Flaw::Uncovered(_) | Flaw::OpenSlot(_));
     let entry = found.findings.servers.iter().find(|server| server.view.is_some());
     if let Some(entry) = entry.filter(|_| found.judgement.flaws.iter().any(needs_fix)) {
         let options = "--cluster-fix-with-unreachable-masters --cluster-yes";

@@ -2,7 +2,7 @@
 
 use slotscope_core::time::Instant;
 
-use super::{Debrief, Drill, Step, clock};
+use super::{Debrief, Drill, Step, format_clock};
 
 /// The report of a simulated or real run.
 #[derive(Clone, Debug)]
@@ -16,9 +16,9 @@ pub struct PostMortem<'a> {
     /// The user's steps, with their times.
     pub steps: Vec<(Instant, String)>,
     /// When the alert was closed.
-    pub left_at: Instant,
+    pub closed_at: Instant,
     /// Labelled rows of impact figures.
-    pub numbers: Vec<(String, String)>,
+    pub impact_rows: Vec<(String, String)>,
     /// For a real run, paragraphs about the simulation of the same lines.
     pub simulation: Vec<String>,
 }
@@ -26,21 +26,21 @@ pub struct PostMortem<'a> {
 impl PostMortem<'_> {
     /// Renders the report. `link` is the URL that opens this run, if it has one.
     #[must_use]
-    pub fn markdown(&self, link: Option<&str>) -> String {
-        let Drill { story, words: messages, script, .. } = self.drill;
-        let heading = |id: &str| format!("## {}", messages.say(id));
+    pub fn to_markdown(&self, link: Option<&str>) -> String {
+        let Drill { story, messages, script, .. } = self.drill;
+        let heading = |id: &str| format!("## {}", messages.text(id));
         let pair =
-            |name: &str, text: &str| messages.with("pair", &[("name", &name), ("what", &text)]);
-        let alert = (script.open, pair(&story.from, &story.alert));
-        let closed = (self.left_at, messages.say("closed"));
+            |name: &str, text: &str| messages.format("pair", &[("name", &name), ("what", &text)]);
+        let alert = (script.alert_at, pair(&story.sender, &story.alert));
+        let closed = (self.closed_at, messages.text("closed"));
         let mut parts = vec![
             format!("# {}", story.title),
             format!("**{}**", self.headline),
             list(self.findings.iter().cloned()),
             heading("head-time"),
-            Self::time_line([&alert].into_iter().chain(&self.steps).chain([&closed])),
+            Self::timeline([&alert].into_iter().chain(&self.steps).chain([&closed])),
             heading("head-felt"),
-            list(self.numbers.iter().map(|(name, text)| pair(name, text))),
+            list(self.impact_rows.iter().map(|(name, text)| pair(name, text))),
         ];
         parts.extend((!self.simulation.is_empty()).then(|| heading("head-prices")));
         parts.extend(self.simulation.iter().cloned());
@@ -50,16 +50,16 @@ impl PostMortem<'_> {
         parts.extend(story.repair.iter().cloned());
         if !story.procedures.is_empty() {
             let procedures =
-                list(story.procedures.iter().map(|procedure| procedure.how_to_read(*messages)));
-            parts.extend([heading("head-procedures"), messages.say("procedures-how"), procedures]);
+                list(story.procedures.iter().map(|procedure| procedure.reference(*messages)));
+            parts.extend([heading("head-procedures"), messages.text("procedures-how"), procedures]);
         }
         parts.extend(link.map(|link| format!("<{link}>")));
         parts.join("\n\n") + "\n"
     }
 
     /// Steps as a list, each with its time.
-    pub fn time_line<'a>(steps: impl IntoIterator<Item = &'a (Instant, String)>) -> String {
-        list(steps.into_iter().map(|(at, text)| format!("{} {text}", clock(*at))))
+    pub fn timeline<'a>(steps: impl IntoIterator<Item = &'a (Instant, String)>) -> String {
+        list(steps.into_iter().map(|(at, text)| format!("{} {text}", format_clock(*at))))
     }
 }
 
@@ -71,30 +71,31 @@ impl Debrief {
         let report = PostMortem {
             drill,
             headline: self.headline(),
-            findings: [self.own.judgement.sentences(drill.words), self.remarks()].concat(),
+            findings: [self.outcome.judgement.sentences(drill.messages), self.remarks()].concat(),
             steps: (0..self.session.entries().len()).map(|entry| self.step(entry)).collect(),
-            left_at: self.own.left_at,
-            numbers: self.numbers(),
+            closed_at: self.outcome.closed_at,
+            impact_rows: self.impact_rows(),
             simulation: Vec::new(),
         };
-        report.markdown(link)
+        report.to_markdown(link)
     }
 
     /// The time and description of an entry, including its effect.
     #[must_use]
     pub fn step(&self, n: usize) -> (Instant, String) {
-        let (entry, messages) = (&self.session.entries()[n], self.session.drill().words);
+        let (entry, messages) = (&self.session.entries()[n], self.session.drill().messages);
         let description = match &entry.step {
             Step::Line(line) => format!("`{line}`"),
             Step::Wait(ms) => messages.count("waited", ms / 1000),
-            Step::Hint => messages.say("asked"),
-            Step::Stage => messages.say("looked"),
+            Step::Hint => messages.text("asked"),
+            Step::Stage => messages.text("looked"),
         };
-        let Some(effect) = self.prices.iter().find(|effect| effect.entry == n) else {
+        let Some(effect) = self.effects.iter().find(|effect| effect.entry == n) else {
             return (entry.at, description);
         };
-        let effect = messages.list(effect.say(messages).into_iter().map(|(text, _)| text));
-        (entry.at, messages.with("pair", &[("name", &description), ("what", &effect)]))
+        let effect =
+            messages.join_phrases(effect.describe(messages).into_iter().map(|(text, _)| text));
+        (entry.at, messages.format("pair", &[("name", &description), ("what", &effect)]))
     }
 }
 

@@ -36,7 +36,7 @@ pub enum Source {
     /// The folder of this name.
     Folder(String),
     /// An outage of the user's own cluster.
-    Own(Outage),
+    Pasted(Outage),
 }
 
 /// A run of a drill.
@@ -54,13 +54,13 @@ pub struct Recording {
 
 /// The result of decoding a link.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Opened {
+pub enum DecodedRecording {
     /// The complete recording.
-    Whole(Recording),
+    Complete(Recording),
     /// The link is truncated, and these are its first steps.
     Partial(Recording),
     /// A later version of Slotscope made the link.
-    Later,
+    NewerVersion,
     /// Nothing can be read.
     Damaged,
 }
@@ -70,7 +70,7 @@ impl Step {
     ///
     /// # Errors
     /// The first row that is not valid.
-    pub fn read_all(text: &str) -> Result<Vec<Self>, FileError> {
+    pub fn parse_all(text: &str) -> Result<Vec<Self>, FileError> {
         let is_step = |(_, row): &(usize, &str)| {
             !row.is_empty() && !row.starts_with(['#', '>']) && !row.starts_with("expect ")
         };
@@ -105,7 +105,7 @@ impl fmt::Display for Step {
 impl Recording {
     /// Encodes the recording for a link.
     #[must_use]
-    pub fn packed(&self) -> String {
+    pub fn encode(&self) -> String {
         let mut text = String::new();
         // Writing to a string cannot fail.
         let _infallible = self.write(&mut text);
@@ -116,7 +116,7 @@ impl Recording {
     fn write(&self, text: &mut String) -> fmt::Result {
         match &self.source {
             Source::Folder(id) => writeln!(text, "drill {id}")?,
-            Source::Own(Outage { nodes, died, is_for_good }) => {
+            Source::Pasted(Outage { nodes, died, is_permanent: is_for_good }) => {
                 writeln!(text, "outage {}", if *is_for_good { "for-good" } else { "passing" })?;
                 nodes.lines().try_for_each(|line| writeln!(text, "| {line}"))?;
                 died.iter().try_for_each(|port| writeln!(text, "died {port}"))?;
@@ -129,15 +129,21 @@ impl Recording {
         text.write_str(if self.is_done { "done\n" } else { "" })
     }
 
-    /// Decodes the output of [`Recording::packed`], as far as it is intact.
+    /// Decodes the output of [`Recording::encode`], as far as it is intact.
     #[must_use]
-    pub fn open(link: &str) -> Opened {
+    pub fn decode(link: &str) -> DecodedRecording {
         let Some(link) = link.strip_prefix(VERSION) else {
             let is_later = link.starts_with(|first: char| first.is_ascii_digit());
-            return if is_later { Opened::Later } else { Opened::Damaged };
+            return if is_later {
+                DecodedRecording::NewerVersion
+            } else {
+                DecodedRecording::Damaged
+            };
         };
         let (bytes, _) = base64::decode_prefix(link);
-        let Some((length, bytes)) = bytes.split_first_chunk() else { return Opened::Damaged };
+        let Some((length, bytes)) = bytes.split_first_chunk() else {
+            return DecodedRecording::Damaged;
+        };
         let length = usize::from(u16::from_be_bytes(*length));
         let text = String::from_utf8_lossy(bytes.get(..length).unwrap_or(bytes));
         // A truncated line could be a different command, so it is dropped.
@@ -145,23 +151,23 @@ impl Recording {
         let source = match rows.next().and_then(|row| row.split_once(' ')) {
             Some(("drill", id)) => Source::Folder(id.into()),
             Some(("outage", kind)) => {
-                Source::Own(Outage { is_for_good: kind == "for-good", ..Outage::default() })
+                Source::Pasted(Outage { is_permanent: kind == "for-good", ..Outage::default() })
             }
-            _ => return Opened::Damaged,
+            _ => return DecodedRecording::Damaged,
         };
         let mut recording =
             Self { source, variant: Variant::default(), steps: Vec::new(), is_done: false };
         if rows.all(|row| recording.parse_row(row).is_some()) && bytes.len() >= length {
-            Opened::Whole(recording)
+            DecodedRecording::Complete(recording)
         } else {
-            Opened::Partial(recording)
+            DecodedRecording::Partial(recording)
         }
     }
 
     fn parse_row(&mut self, row: &str) -> Option<()> {
         match (row.split_once(' ').unwrap_or((row, "")), &mut self.source) {
-            (("|", line), Source::Own(outage)) => outage.nodes += &format!("{line}\n"),
-            (("died", port), Source::Own(outage)) => outage.died.push(port.parse().ok()?),
+            (("|", line), Source::Pasted(outage)) => outage.nodes += &format!("{line}\n"),
+            (("died", port), Source::Pasted(outage)) => outage.died.push(port.parse().ok()?),
             (("twist", name), _) => self.variant.twist = Some(name.into()),
             (("ports", port), _) => self.variant.first_port = Some(port.parse().ok()?),
             (("seed", seed), _) => self.variant.seed = seed.parse().ok()?,
@@ -194,19 +200,21 @@ mod tests {
     #[test]
     fn a_link_of_the_first_version_opens() {
         let link = "1AFNkcmlsbCAwOC10b28tb2xkCnR3aXN0IGRlYWQtZGlzawpzZWVkIDcKJCBlY2hvIOS9oOWlvQp3YWl0IDEwMDAwbXMKaGludApzdGFnZQpkb25lCg";
-        assert_eq!(recording().packed(), link);
-        assert_eq!(Recording::open(link), Opened::Whole(recording()));
+        assert_eq!(recording().encode(), link);
+        assert_eq!(Recording::decode(link), DecodedRecording::Complete(recording()));
     }
 
     #[test]
     fn a_truncated_link_decodes_to_a_prefix_of_its_steps() {
-        let link = recording().packed();
+        let link = recording().encode();
         for end in 0..link.len() {
-            match Recording::open(&link[..end]) {
-                Opened::Partial(part) => assert!(recording().steps.starts_with(&part.steps)),
-                other => assert_eq!(other, Opened::Damaged),
+            match Recording::decode(&link[..end]) {
+                DecodedRecording::Partial(part) => {
+                    assert!(recording().steps.starts_with(&part.steps));
+                }
+                other => assert_eq!(other, DecodedRecording::Damaged),
             }
         }
-        assert_eq!(Recording::open(&format!("2{}", &link[1..])), Opened::Later);
+        assert_eq!(Recording::decode(&format!("2{}", &link[1..])), DecodedRecording::NewerVersion);
     }
 }

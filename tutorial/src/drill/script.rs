@@ -10,7 +10,7 @@ use slotscope_core::{
 
 use super::{FileError, ParseError, ServerNames, variant::PortMap};
 use crate::{
-    action::{self, Act, Filled},
+    action::{self, Inputs, LessonAction},
     predicate::{Predicate, Source},
     world_rows,
 };
@@ -38,13 +38,13 @@ pub struct Script {
     /// The names of the alternative causes.
     pub twists: Vec<String>,
     /// Whether a seed shuffles the ports.
-    pub is_dealt: bool,
+    pub shuffles_ports: bool,
     /// The simulated cluster.
     pub plan: Plan,
     /// All scripted actions, before and after the alert, sorted by time.
     pub faults: Vec<Fault>,
     /// The time of the alert.
-    pub open: Instant,
+    pub alert_at: Instant,
     /// The original names of the servers, for a pasted cluster.
     pub names: Vec<ServerNames>,
     /// The machines that the servers run on.
@@ -52,7 +52,7 @@ pub struct Script {
     /// The scheduled jobs, which repeat until the user stops them.
     pub jobs: Vec<Job>,
     /// Ports whose machine is unreachable, each with the time at which it comes back.
-    pub away: Vec<(u16, Instant)>,
+    pub unreachable: Vec<(u16, Instant)>,
     /// How long the full sync of a replica takes after the user has started it; 0 adds no delay.
     pub sync_ms: u64,
     /// The servers that the debrief highlights.
@@ -87,14 +87,14 @@ pub struct Job {
     /// A name without spaces.
     pub name: String,
     /// The description that `jobs` prints.
-    pub says: String,
+    pub description: String,
 }
 
 /// The judge's conditions, in addition to a cluster that serves clients.
 #[derive(Clone, Debug)]
 pub struct Rules {
     /// The earliest time at which a repair can be complete. The judge waits for it.
-    pub settles: Instant,
+    pub settles_at: Instant,
     /// The length of the quiet period, in which no write may fail.
     pub quiet_ms: u64,
     /// The number of failed writes that counts as unavoidable.
@@ -102,11 +102,11 @@ pub struct Rules {
     /// The number of lost writes that counts as unavoidable.
     pub lost_max: u64,
     /// The conditions on the final state.
-    pub needs: Vec<Requirement>,
+    pub requirements: Vec<Requirement>,
     /// Further conditions, by name. Only the simulator can evaluate them.
     pub checks: Vec<(String, Predicate)>,
     /// The second fault: each part with its delay in milliseconds.
-    pub again: Vec<(u64, FaultTarget)>,
+    pub second_fault: Vec<(u64, FaultTarget)>,
 }
 
 /// A condition on the final state of the cluster.
@@ -117,9 +117,9 @@ pub enum Requirement {
     /// Each server was restarted.
     Restarts,
     /// All servers have the same value for this directive.
-    Same(String),
+    SameValue(String),
     /// Each server's configuration file has the current value of this directive.
-    Written(String),
+    Persisted(String),
     /// This job still runs.
     Job(String),
 }
@@ -128,11 +128,11 @@ pub enum Requirement {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum FaultTarget {
     /// A fixed action.
-    Does(Action),
+    Action(Action),
     /// Kills the current owner of this slot.
-    Owner(Slot),
+    SlotOwner(Slot),
     /// Kills all servers on the machine with the most masters.
-    Fullest,
+    MachineWithMostMasters,
 }
 
 impl Script {
@@ -144,24 +144,24 @@ impl Script {
             lessons: Vec::new(),
             explained_in: None,
             twists: Vec::new(),
-            is_dealt: true,
+            shuffles_ports: true,
             plan,
             faults: Vec::new(),
-            open: Instant::ZERO,
+            alert_at: Instant::ZERO,
             names: Vec::new(),
             machines: Vec::new(),
             jobs: Vec::new(),
-            away: Vec::new(),
+            unreachable: Vec::new(),
             sync_ms: 0,
             culprits: Vec::new(),
             rules: Rules {
-                settles: Instant::ZERO,
+                settles_at: Instant::ZERO,
                 quiet_ms: 20_000,
                 errors_max: u64::MAX,
                 lost_max: 0,
-                needs: vec![Requirement::Replicas],
+                requirements: vec![Requirement::Replicas],
                 checks: Vec::new(),
-                again: Vec::new(),
+                second_fault: Vec::new(),
             },
         }
     }
@@ -175,7 +175,7 @@ impl Script {
         twist: Option<&str>,
         ports: &PortMap,
     ) -> Result<Self, FileError> {
-        let mut script = Self::new(world_rows::empty());
+        let mut script = Self::new(world_rows::empty_plan());
         for (line, row) in (1..).zip(ports.apply(text).lines()) {
             let row = row.split(" #").next().unwrap_or_default().trim();
             let words: Vec<&str> = row.split_whitespace().collect();
@@ -200,7 +200,7 @@ impl Script {
     /// The simulated host with this port.
     #[must_use]
     pub fn host(&self, port: u16) -> Option<HostIdx> {
-        action::host(&self.plan, port)
+        action::host_by_port(&self.plan, port)
     }
 
     /// All ports, ascending.
@@ -213,8 +213,8 @@ impl Script {
 
     /// Whether the machine of a port cannot be reached at that moment.
     #[must_use]
-    pub fn is_away(&self, port: u16, now: Instant) -> bool {
-        self.away.iter().any(|(unreachable, until)| *unreachable == port && now < *until)
+    pub fn is_unreachable(&self, port: u16, now: Instant) -> bool {
+        self.unreachable.iter().any(|(unreachable, until)| *unreachable == port && now < *until)
     }
 
     fn validate(&self, twist: Option<&str>) -> Result<(), ParseError> {
@@ -224,7 +224,7 @@ impl Script {
         if !(1..=SERVERS_MAX).contains(&self.plan.nodes.len()) {
             return Err(ParseError::ServerCount);
         }
-        if !(1..=ALERT_MAX_MS).contains(&self.open.as_millis()) {
+        if !(1..=ALERT_MAX_MS).contains(&self.alert_at.as_millis()) {
             return Err(ParseError::AlertTime);
         }
         Ok(())
@@ -236,14 +236,14 @@ impl Script {
             ["minutes", n] => self.minutes = parse_number(n)?,
             ["after", ref ids @ ..] => self.lessons = ids.iter().map(|id| (*id).into()).collect(),
             ["explained", "in", id] => self.explained_in = Some(id.into()),
-            ["ports", "stay"] => self.is_dealt = false,
+            ["ports", "stay"] => self.shuffles_ports = false,
             ["machine", name, ref ports @ ..] if !ports.is_empty() => {
                 let mut ports = self.parse_ports(ports)?;
                 ports.sort_unstable();
                 self.machines.push(Machine { name: name.into(), ports });
             }
             ["look", "at", ref ports @ ..] => self.culprits = self.parse_ports(ports)?,
-            ["open", time] => self.open = parse_instant(time)?,
+            ["open", time] => self.alert_at = parse_instant(time)?,
             ["at", time, ref action @ ..] => self.add_fault(parse_instant(time)?, action, None)?,
             ["job", name, "every", every, "from", from, ref action @ ..] => {
                 let every =
@@ -254,13 +254,13 @@ impl Script {
                 }
             }
             ["cron", name, ref description @ ..] => {
-                self.jobs.push(Job { name: name.into(), says: description.join(" ") });
+                self.jobs.push(Job { name: name.into(), description: description.join(" ") });
             }
             ["away", port, "until", time] => {
                 let until = if time == "never" { Instant::NEVER } else { parse_instant(time)? };
                 let port = self.parse_port(port)?;
-                self.away.retain(|(known, _)| *known != port);
-                self.away.push((port, until));
+                self.unreachable.retain(|(known, _)| *known != port);
+                self.unreachable.push((port, until));
             }
             ["sync", "takes", time] => {
                 self.sync_ms = Some(parse_duration_ms(time)?)
@@ -269,14 +269,14 @@ impl Script {
             }
             ["needs", ref args @ ..] => self.parse_requirement(args)?,
             ["settles" | "quiet" | "allow" | "judge" | "again", ..] => self.parse_rule(words)?,
-            _ => world_rows::read(&mut self.plan, words).ok_or(ParseError::UnknownRow)?,
+            _ => world_rows::parse_row(&mut self.plan, words).ok_or(ParseError::UnknownRow)?,
         }
         Ok(())
     }
 
     fn parse_rule(&mut self, words: &[&str]) -> Result<(), ParseError> {
         match *words {
-            ["settles", time] => self.rules.settles = parse_instant(time)?,
+            ["settles", time] => self.rules.settles_at = parse_instant(time)?,
             ["quiet", time] => self.rules.quiet_ms = parse_duration_ms(time)?.min(ALERT_MAX_MS),
             ["allow", n, "errors"] => self.rules.errors_max = parse_number(n)?,
             ["allow", n, "lost"] => self.rules.lost_max = parse_number(n)?,
@@ -290,19 +290,19 @@ impl Script {
                 self.rules.checks.retain(|(known, _)| known != name);
                 self.rules.checks.push((name.into(), predicate));
             }
-            ["again", "none"] => self.rules.again.clear(),
+            ["again", "none"] => self.rules.second_fault.clear(),
             ["again", time, ref args @ ..] => {
                 let targets = match *args {
-                    ["kill", "fullest"] => vec![FaultTarget::Fullest],
+                    ["kill", "fullest"] => vec![FaultTarget::MachineWithMostMasters],
                     ["kill", "owner", slot] => {
-                        vec![FaultTarget::Owner(
+                        vec![FaultTarget::SlotOwner(
                             Slot::new(parse_number(slot)?).ok_or(ParseError::InvalidSlot)?,
                         )]
                     }
-                    _ => self.parse_actions(args)?.into_iter().map(FaultTarget::Does).collect(),
+                    _ => self.parse_actions(args)?.into_iter().map(FaultTarget::Action).collect(),
                 };
                 let delay = parse_duration_ms(time)?;
-                self.rules.again.extend(targets.into_iter().map(|target| (delay, target)));
+                self.rules.second_fault.extend(targets.into_iter().map(|target| (delay, target)));
             }
             _ => return Err(ParseError::UnknownRow),
         }
@@ -317,16 +317,16 @@ impl Script {
         };
         let requirement = match *words {
             ["no", "replicas"] => {
-                self.rules.needs.retain(|requirement| *requirement != Requirement::Replicas);
+                self.rules.requirements.retain(|requirement| *requirement != Requirement::Replicas);
                 return Ok(());
             }
             ["restarts"] => Requirement::Restarts,
-            ["same", name] => Requirement::Same(directive(name)?),
-            ["written", name] => Requirement::Written(directive(name)?),
+            ["same", name] => Requirement::SameValue(directive(name)?),
+            ["written", name] => Requirement::Persisted(directive(name)?),
             ["job", name] => Requirement::Job(name.into()),
             _ => return Err(ParseError::UnknownRequirement),
         };
-        self.rules.needs.push(requirement);
+        self.rules.requirements.push(requirement);
         Ok(())
     }
 
@@ -343,11 +343,12 @@ impl Script {
     }
 
     fn parse_actions(&self, words: &[&str]) -> Result<Vec<Action>, ParseError> {
-        match action::parse(&words.join(" "), &self.plan, &Filled::new())? {
-            Act::World(actions) => Ok(actions),
-            Act::Move(..) | Act::Say { .. } | Act::Wait(_) | Act::BeginAgain => {
-                Err(ParseError::LessonOnlyAction)
-            }
+        match action::parse(&words.join(" "), &self.plan, &Inputs::new())? {
+            LessonAction::World(actions) => Ok(actions),
+            LessonAction::Move(..)
+            | LessonAction::Say { .. }
+            | LessonAction::Wait(_)
+            | LessonAction::BeginAgain => Err(ParseError::LessonOnlyAction),
         }
     }
 

@@ -33,9 +33,9 @@ pub struct Entry {
     /// The prompt at which the line was typed.
     pub prompt: Prompt,
     /// The terminal's output, or the hint.
-    pub said: String,
+    pub output: String,
     /// Whether the step changed the cluster.
-    pub is_deed: bool,
+    pub is_change: bool,
 }
 
 /// The state between two steps.
@@ -71,7 +71,7 @@ impl SessionState {
                     self.hints += 1;
                     (hint.clone(), HINT_MS)
                 }
-                None => (self.drill_world.drill.words.say("no-more-hints"), 0),
+                None => (self.drill_world.drill.messages.text("no-more-hints"), 0),
             },
         };
         self.drill_world.wait(ms);
@@ -85,7 +85,7 @@ impl DrillSession {
     ///
     /// # Errors
     /// If the simulator rejects the plan.
-    pub fn begin(drill: Rc<Drill>) -> Result<Self, DrillError> {
+    pub fn start(drill: Rc<Drill>) -> Result<Self, DrillError> {
         let mut drill_world = DrillWorld::start(drill)?;
         drill_world.forget_records();
         let state = SessionState { drill_world, shell: Shell::default(), hints: 0 };
@@ -99,7 +99,7 @@ impl DrillSession {
 
     /// A new session of the same drill, after these steps.
     #[must_use]
-    pub fn with(&self, steps: &[Step]) -> Self {
+    pub fn replay(&self, steps: &[Step]) -> Self {
         let initial = Rc::clone(&self.initial);
         let mut session = Self {
             state: SessionState::clone(&initial),
@@ -108,7 +108,7 @@ impl DrillSession {
             checkpoints: Vec::new(),
         };
         // A rejected step cannot come from a recording, so the replay ends there.
-        let _refused = steps.iter().try_for_each(|step| session.take(step.clone()).map(drop));
+        let _refused = steps.iter().try_for_each(|step| session.execute(step.clone()).map(drop));
         session
     }
 
@@ -116,8 +116,8 @@ impl DrillSession {
     ///
     /// # Errors
     /// If the line is too long or the session is over. Nothing is changed then.
-    pub fn take(&mut self, mut step: Step) -> Result<&Entry, DrillError> {
-        let messages = self.drill().words;
+    pub fn execute(&mut self, mut step: Step) -> Result<&Entry, DrillError> {
+        let messages = self.drill().messages;
         if let Step::Line(line) = &mut step {
             if line.chars().count() > LINE_MAX {
                 return Err(DrillError::LineTooLong(messages, LINE_MAX));
@@ -140,7 +140,7 @@ impl DrillSession {
         if is_change {
             self.checkpoints.push((self.entries.len(), Rc::new(before)));
         }
-        self.entries.push(Entry { step, at, prompt, said: output, is_deed: is_change });
+        self.entries.push(Entry { step, at, prompt, output, is_change });
         Ok(&self.entries[self.entries.len() - 1])
     }
 
@@ -177,12 +177,12 @@ impl DrillSession {
     /// The impact on the applications since the alert.
     #[must_use]
     pub fn impact(&self) -> ClientImpact {
-        self.state.drill_world.monitoring.impact(self.drill().script.open)
+        self.state.drill_world.monitoring.impact(self.drill().script.alert_at)
     }
 
     /// The applications' writes so far.
     #[must_use]
-    pub fn strip(&self) -> WriteTimeline {
+    pub fn timeline(&self) -> WriteTimeline {
         self.state.drill_world.monitoring.timeline(self.now())
     }
 

@@ -13,7 +13,7 @@ pub struct Story {
     /// The title. It gives the cause away, so it is shown only afterwards.
     pub title: String,
     /// The alert's priority and sender: `P1 cart-api`.
-    pub from: String,
+    pub sender: String,
     /// The alert's first line.
     pub alert: String,
     /// The rest of the alert, and reports from other teams.
@@ -21,13 +21,13 @@ pub struct Story {
     /// A colleague's hints: where to look, the idea, the command.
     pub hints: Vec<String>,
     /// The note that is shown when a machine cannot be reached.
-    pub away: Option<String>,
+    pub unreachable_note: Option<String>,
     /// The paragraphs that explain the cause.
     pub cause: Vec<String>,
     /// The paragraphs that explain the repair.
     pub repair: Vec<String>,
     /// The description of the second fault.
-    pub again: Option<String>,
+    pub second_fault: Option<String>,
     /// The speaker's notes for a class.
     pub notes: Vec<String>,
     /// The repair procedures that these texts name, each once.
@@ -46,8 +46,8 @@ pub struct Procedure {
 impl Procedure {
     /// The title, and the command that prints the procedure.
     #[must_use]
-    pub fn how_to_read(&self, messages: Messages) -> String {
-        messages.with("read-procedure", &[("title", &self.title), ("id", &self.id)])
+    pub fn reference(&self, messages: Messages) -> String {
+        messages.format("read-procedure", &[("title", &self.title), ("id", &self.id)])
     }
 }
 
@@ -64,7 +64,11 @@ impl Story {
             &mut self.context,
             &mut self.notes,
         ];
-        let texts = lists.into_iter().flatten().chain(&mut self.away).chain(&mut self.again);
+        let texts = lists
+            .into_iter()
+            .flatten()
+            .chain(&mut self.unreachable_note)
+            .chain(&mut self.second_fault);
         for text in texts.chain([&mut self.alert]) {
             let resolved = repairs::resolve(text, lang);
             *text = resolved.text;
@@ -126,14 +130,14 @@ impl Story {
             .ok_or_else(|| FileError::new(ParseError::MissingAlert))?;
         Ok(Self {
             title: title.ok_or_else(|| FileError::at(1, ParseError::MissingTitle))?.into(),
-            from: from.into(),
+            sender: from.into(),
             alert: alert.into(),
             context: page[1..].to_vec(),
             hints: section("hints"),
-            away: section("away").pop(),
+            unreachable_note: section("away").pop(),
             cause: section("cause"),
             repair: section("repair"),
-            again: section("again").pop(),
+            second_fault: section("again").pop(),
             notes: section("notes"),
             procedures: Vec::new(),
         })

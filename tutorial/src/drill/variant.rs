@@ -36,7 +36,7 @@ impl Variant {
             let at = rng.below(u32::try_from(unused.len()).unwrap_or(1));
             (*port, unused.remove(at as usize))
         };
-        let is_shuffled = self.seed != 0 && script.is_dealt;
+        let is_shuffled = self.seed != 0 && script.shuffles_ports;
         let shuffled =
             if is_shuffled { written.iter().map(&mut draw).collect() } else { Vec::new() };
         PortMap { shuffled, first: self.first_port.unwrap_or(SOURCE_PORTS.start) }

@@ -29,7 +29,7 @@ pub struct Scene {
     /// The moment to show.
     pub at: Instant,
     /// The ports to highlight.
-    pub ringed: Vec<u16>,
+    pub highlighted: Vec<u16>,
 }
 
 #[derive(Clone, Debug)]
@@ -54,7 +54,7 @@ impl DrillWorld {
             .iter()
             .map(|fault| TimedAction { at: fault.at, action: fault.action.clone() });
         world.expect(&faults.collect::<Vec<_>>());
-        let alert_at = script.open;
+        let alert_at = script.alert_at;
         let mut drill_world = Self {
             drill,
             world,
@@ -72,7 +72,7 @@ impl DrillWorld {
 
     /// The remaining time of the session.
     pub(super) fn remaining_ms(&self) -> u64 {
-        self.drill.script.open.plus_ms(SESSION_MS).ms_since(self.now())
+        self.drill.script.alert_at.plus_ms(SESSION_MS).ms_since(self.now())
     }
 
     pub(super) fn advance_to(&mut self, until: Instant) {
@@ -149,6 +149,6 @@ impl DrillWorld {
     pub(super) fn scene(&self, at: Instant, ringed: Vec<u16>) -> Scene {
         let journal = self.world.journal();
         let journal = journal[..journal.len() - self.world.ahead().len()].to_vec();
-        Scene { plan: self.world.plan().clone(), journal, at, ringed }
+        Scene { plan: self.world.plan().clone(), journal, at, highlighted: ringed }
     }
 }

@@ -3,15 +3,15 @@
 //! Only `command` actions on ports have an equivalent: faults of machines and links are not typed.
 //! If one call of a tool replaces many commands, the lesson gives that line itself.
 
-use crate::action::{Filled, fill};
+use crate::action::{Inputs, fill_placeholders};
 
 /// The shell commands for these action lines.
 #[must_use]
-pub(crate) fn lines(actions: &[String], inputs: &Filled) -> Vec<String> {
+pub(crate) fn lines(actions: &[String], inputs: &Inputs) -> Vec<String> {
     actions.iter().filter_map(|action| line(action, inputs)).collect()
 }
 
-fn line(action: &str, inputs: &Filled) -> Option<String> {
+fn line(action: &str, inputs: &Inputs) -> Option<String> {
     let (to, args) = action.strip_prefix("command ")?.split_once(' ')?;
     let expand_node_id = |word: &str| match word.strip_prefix('@') {
         Some(port) => format!("$(redis-cli -p {port} CLUSTER MYID)"),
@@ -23,7 +23,7 @@ fn line(action: &str, inputs: &Filled) -> Option<String> {
         index if index.starts_with('n') => return None,
         port => format!("redis-cli -p {port} {args}"),
     };
-    Some(fill(&line, inputs))
+    Some(fill_placeholders(&line, inputs))
 }
 
 #[cfg(test)]

@@ -41,9 +41,9 @@ pub fn screens(lesson: &str) -> &'static [ReleasedScreen] {
 
 /// Groups presses by screen. Presses never lead past the last screen of the released lesson.
 #[must_use]
-pub fn way(lesson: &str, presses: &[Press]) -> Vec<ScreenPresses> {
+pub fn group_by_screen(lesson: &str, presses: &[Press]) -> Vec<ScreenPresses> {
     let screens = screens(lesson);
-    let entry = |index: usize| screens.get(index).map(|screen| ScreenPresses::at(&screen.id));
+    let entry = |index: usize| screens.get(index).map(|screen| ScreenPresses::new(&screen.id));
     let mut history: Vec<ScreenPresses> = entry(0).into_iter().collect();
     // The index of the open quiz.
     let mut quiz = 0;
@@ -52,17 +52,17 @@ pub fn way(lesson: &str, presses: &[Press]) -> Vec<ScreenPresses> {
         let Some((screen, current)) = screens.get(index).zip(history.last_mut()) else { break };
         let is_right =
             matches!(press, Press::Answer(index) if screen.right_answers.get(quiz) == Some(index));
-        current.made.push(RecordedPress { press: press.clone(), is_right });
+        current.presses.push(RecordedPress { press: press.clone(), is_right });
         let leaves = match press {
-            Press::On => true,
-            Press::Deed(index, _) => screen.next_buttons.contains(index),
+            Press::Next => true,
+            Press::Button(index, _) => screen.next_buttons.contains(index),
             Press::Answer(_) => screen.is_guess,
-            Press::Again | Press::Line(_) => false,
+            Press::SecondQuiz | Press::Line(_) => false,
         };
         if leaves {
             quiz = 0;
             history.extend(entry(history.len()));
-        } else if *press == Press::Again || (screen.is_sort && is_right) {
+        } else if *press == Press::SecondQuiz || (screen.is_sort && is_right) {
             quiz += 1;
         }
     }
@@ -81,19 +81,26 @@ mod tests {
 
     #[test]
     fn presses_are_grouped_by_screen() {
-        let button = Press::Deed(0, Vec::new());
+        let button = Press::Button(0, Vec::new());
         // Go to the quiz of lesson 9, answer it wrongly, and answer the second quiz correctly.
-        let presses =
-            [button.clone(), button, Press::On, Press::Answer(1), Press::Again, Press::Answer(1)];
-        let history = way("09", &presses);
+        let presses = [
+            button.clone(),
+            button,
+            Press::Next,
+            Press::Answer(1),
+            Press::SecondQuiz,
+            Press::Answer(1),
+        ];
+        let history = group_by_screen("09", &presses);
         let screens: Vec<&str> = history.iter().map(|entry| entry.screen.as_str()).collect();
         assert_eq!(screens, ["spares", "unnoticed", "agree", "first"]);
-        let right: Vec<bool> = history[3].made.iter().map(|recorded| recorded.is_right).collect();
+        let right: Vec<bool> =
+            history[3].presses.iter().map(|recorded| recorded.is_right).collect();
         assert_eq!(right, [false, false, true]);
     }
 
     #[test]
     fn an_unreleased_lesson_has_no_history() {
-        assert_eq!(way("99", &[Press::On]), []);
+        assert_eq!(group_by_screen("99", &[Press::Next]), []);
     }
 }

@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::{
     action::BEGIN_AGAIN,
-    lesson::plan::{Clock, Highlight, Layer, Scene, Stretch},
+    lesson::plan::{Highlight, Layer, Scene, ScreenPlan, Segment},
     text::Text,
 };
 
@@ -24,22 +24,22 @@ pub struct Lesson {
     /// How long a learner takes.
     pub minutes: u16,
     /// The learning goal, in one sentence.
-    pub can: String,
+    pub goal: String,
     /// Its worlds; the first is the main run.
     pub scenes: Vec<Scene>,
     /// Its screens, in order.
     pub screens: Vec<Screen>,
     /// The steps that repeat the lesson on real servers.
-    pub hands: Vec<WorksheetStep>,
+    pub worksheet: Vec<WorksheetStep>,
 }
 
 /// A step of a worksheet.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct WorksheetStep {
     /// The instruction.
-    pub words: String,
+    pub text: String,
     /// The commands to type.
-    pub typed: Vec<CommandLine>,
+    pub commands: Vec<CommandLine>,
 }
 
 /// A line that is typed into a shell.
@@ -48,7 +48,7 @@ pub struct CommandLine {
     /// The line.
     pub command: String,
     /// Text that the output must contain; may be empty.
-    pub shows: String,
+    pub expected_output: String,
     /// How `slotscope verify` uses the output.
     pub proves: VerifyCondition,
 }
@@ -62,7 +62,7 @@ pub enum VerifyCondition {
     /// step.
     Health,
     /// The output proves that the step was done: a new cluster does not have it.
-    Deed,
+    StepDone,
 }
 
 /// One idea, which is read while the world is paused.
@@ -73,34 +73,34 @@ pub struct Screen {
     /// The title, for lists and screen readers.
     pub title: String,
     /// The screen's rows in `plan.txt`.
-    pub clock: Clock,
+    pub plan: ScreenPlan,
     /// The paragraphs. The last one is shown large, unless a quiz is open.
-    pub told: Vec<Text>,
+    pub paragraphs: Vec<Text>,
     /// The caption while the world runs to this screen. If empty, the button's label or the title
     /// is used.
-    pub meanwhile: Text,
+    pub caption: Text,
     /// Commands to show, one a line.
     pub command: Vec<String>,
     /// A timeline of the run's events.
-    pub beats: Vec<TimelineMoment>,
+    pub timeline: Vec<TimelineMoment>,
     /// A quiz and an optional second one, which follows a wrong answer; or the facts of a `sort`
     /// block.
     pub quizzes: Vec<Quiz>,
     /// Buttons.
-    pub deeds: Vec<ActionButton>,
+    pub buttons: Vec<ActionButton>,
     /// Where to go from here; on the last screen only.
-    pub doors: Vec<NextLink>,
+    pub next_links: Vec<NextLink>,
     /// The tasks of this screen.
     pub checks: Vec<Check>,
     /// The simplifications of the lesson's model; on the last screen only.
-    pub leaves_out: Text,
+    pub simplifications: Text,
 }
 
 /// An event on a screen's timeline.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct TimelineMoment {
     /// A [`crate::predicate::Query`] for the event's time in milliseconds.
-    pub ask: String,
+    pub query: String,
     /// The description of the event.
     pub text: Text,
 }
@@ -111,35 +111,35 @@ pub struct Quiz {
     /// Unique in the lesson, the same in all languages.
     pub id: String,
     /// The introduction of a second quiz.
-    pub lead: Text,
+    pub intro: Text,
     /// The question.
     pub question: Text,
     /// The answers to choose from.
     pub choices: Vec<Choice>,
     /// Action lines that run after the reader answers; see [`crate::action`].
-    pub acts: Vec<String>,
+    pub actions: Vec<String>,
     /// The equivalent shell commands, if they cannot be derived from the actions.
-    pub lines: Vec<String>,
+    pub shell_lines: Vec<String>,
     /// The segment that decides which choice is right.
-    pub stretch: Stretch,
+    pub segment: Segment,
     /// The caption during that segment. If empty, the question is used.
-    pub meanwhile: Text,
+    pub caption: Text,
     /// Layers that are shown from the result on.
     pub show: Vec<Layer>,
     /// The highlights of the result. If empty, those of the screen are used.
-    pub point: Vec<Highlight>,
+    pub highlights: Vec<Highlight>,
     /// The viewpoint of the result, if it differs from the screen's.
-    pub eyes: Option<Viewpoint>,
+    pub viewpoint: Option<Viewpoint>,
     /// The explanation that follows any answer. If empty, the quiz is a guess about the whole
     /// lesson: the next screen follows directly, and the last screen comments on the guess.
-    pub rule: Text,
+    pub explanation: Text,
     /// The scene of the quiz. `None`: the current run, or a copy of it for a second quiz.
     pub scene: Option<String>,
     /// The quiz plays on a copy, and leaves the reader's run unchanged.
     pub on_copy: bool,
     /// The quiz is one of several facts to sort into two columns. A right answer opens the next
     /// one.
-    pub sorts: bool,
+    pub is_sort: bool,
 }
 
 /// Whose view of the cluster the stage shows.
@@ -158,12 +158,12 @@ pub struct Choice {
     /// The answer.
     pub text: Text,
     /// The choice is right if this predicate holds at the end of the segment.
-    pub holds: Option<String>,
+    pub predicate: Option<String>,
     /// The quiz's explanation is written for this choice. Without a predicate, the choice is always
     /// right. With one, the walk test checks that the run agrees.
-    pub right: bool,
+    pub is_right: bool,
     /// Feedback if this choice is wrong. For a guess, the comment on the last screen.
-    pub why: Text,
+    pub feedback: Text,
 }
 
 /// A button that does something to the world.
@@ -172,42 +172,42 @@ pub struct ActionButton {
     /// The label.
     pub label: Text,
     /// The action lines, in order; see [`crate::action`].
-    pub acts: Vec<String>,
+    pub actions: Vec<String>,
     /// The equivalent shell commands, if they cannot be derived from the actions.
-    pub lines: Vec<String>,
+    pub shell_lines: Vec<String>,
     /// The caption while the actions run. If empty, the label is used.
-    pub meanwhile: Text,
+    pub caption: Text,
     /// The inputs that the reader fills in first.
-    pub blanks: Vec<Blank>,
+    pub inputs: Vec<ButtonInput>,
     /// A button with its own segment stays on its screen. Any other button leads to the next
     /// screen.
-    pub task: Option<Stretch>,
+    pub task: Option<Segment>,
 }
 
 impl ActionButton {
     /// Whether the button kills a server. Such a button is styled as a warning.
     #[must_use]
-    pub fn breaks(&self) -> bool {
-        self.acts.iter().any(|action| action.starts_with("kill"))
+    pub fn is_destructive(&self) -> bool {
+        self.actions.iter().any(|action| action.starts_with("kill"))
     }
 
     /// Whether the button resets the scene. Such a button is never the main one.
     #[must_use]
-    pub fn begins_again(&self) -> bool {
-        self.acts.iter().any(|action| action == BEGIN_AGAIN)
+    pub fn is_reset(&self) -> bool {
+        self.actions.iter().any(|action| action == BEGIN_AGAIN)
     }
 }
 
 /// An input of a button. Its value replaces `<name>` in the action lines.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Blank {
+pub struct ButtonInput {
     /// Its name.
     pub name: String,
     /// The options to pick from. For a text field: the default, then the value that the walk test
     /// enters.
     pub values: Vec<String>,
     /// The values are shown as buttons, not as a text field.
-    pub picks: bool,
+    pub is_picker: bool,
 }
 
 /// A link on the last screen of a lesson.
@@ -218,11 +218,11 @@ pub struct NextLink {
     /// The label.
     pub label: Text,
     /// The extra tools that the Lab shows: `commands`, `move`, `network`, or `all`.
-    pub opens: Option<String>,
+    pub tools: Option<String>,
     /// The goal in the Lab: predicates that must all hold.
-    pub done: Vec<String>,
+    pub goal: Vec<String>,
     /// The message when that goal is reached.
-    pub learned: Text,
+    pub success_text: Text,
 }
 
 /// Where a [`NextLink`] leads.
@@ -245,9 +245,9 @@ pub struct Check {
     /// Unique in the lesson, the same in all languages.
     pub id: String,
     /// Earlier ids of this check. A tick saved under one of them counts for this check.
-    pub was: Vec<String>,
+    pub former_ids: Vec<String>,
     /// The task, in one sentence.
-    pub words: Text,
+    pub text: Text,
     /// Not needed to pass the lesson.
     pub optional: bool,
     /// The check is part of an `album` block: a collection of events that count on any screen.
@@ -262,7 +262,7 @@ pub struct Check {
 impl Screen {
     /// The screen's id, then the ids of the screens that it replaces.
     fn ids(&self) -> Vec<String> {
-        core::iter::once(&self.id).chain(&self.clock.was).cloned().collect()
+        core::iter::once(&self.id).chain(&self.plan.former_ids).cloned().collect()
     }
 }
 
@@ -279,32 +279,32 @@ impl Lesson {
 
     /// The index of a screen, or of its replacement.
     #[must_use]
-    pub fn place(&self, screen: &str) -> Option<usize> {
-        place(&self.screens.iter().map(Screen::ids).collect::<Vec<_>>(), screen)
+    pub fn screen_index(&self, screen: &str) -> Option<usize> {
+        screen_index(&self.screens.iter().map(Screen::ids).collect::<Vec<_>>(), screen)
     }
 
     /// The check with this current or earlier id.
     #[must_use]
-    pub fn check_of(&self, id: &str) -> Option<&Check> {
+    pub fn find_check(&self, id: &str) -> Option<&Check> {
         let known = self.checks().find(|check| check.id == id);
-        known.or_else(|| self.checks().find(|check| check.was.iter().any(|was| was == id)))
+        known.or_else(|| self.checks().find(|check| check.former_ids.iter().any(|was| was == id)))
     }
 
     /// The index of a scene. The main run has no name.
     #[must_use]
-    pub fn scene(&self, name: Option<&str>) -> Option<usize> {
+    pub fn scene_index(&self, name: Option<&str>) -> Option<usize> {
         self.scenes.iter().position(|scene| scene.name == name.unwrap_or_default())
     }
 
     /// The lesson's entry on the course map.
     #[must_use]
-    pub fn entry(&self) -> Entry {
-        Entry {
+    pub fn entry(&self) -> CourseEntry {
+        CourseEntry {
             id: self.id.clone(),
             part: self.part,
             title: self.title.clone(),
             minutes: self.minutes,
-            can: self.can.clone(),
+            goal: self.goal.clone(),
             screens: self.screens.iter().map(Screen::ids).collect(),
         }
     }
@@ -312,7 +312,7 @@ impl Lesson {
 
 /// A lesson on the course map.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Entry {
+pub struct CourseEntry {
     /// Two digits.
     pub id: String,
     /// The part of the course, from 1.
@@ -322,21 +322,21 @@ pub struct Entry {
     /// How long a learner takes.
     pub minutes: u16,
     /// The learning goal.
-    pub can: String,
+    pub goal: String,
     /// For each screen, its id and then the ids of the screens that it replaces.
     pub screens: Vec<Vec<String>>,
 }
 
-impl Entry {
+impl CourseEntry {
     /// The index of a screen, or of its replacement.
     #[must_use]
-    pub fn place(&self, screen: &str) -> Option<usize> {
-        place(&self.screens, screen)
+    pub fn screen_index(&self, screen: &str) -> Option<usize> {
+        screen_index(&self.screens, screen)
     }
 }
 
 /// A current id takes precedence over an earlier one.
-fn place(screens: &[Vec<String>], screen: &str) -> Option<usize> {
+fn screen_index(screens: &[Vec<String>], screen: &str) -> Option<usize> {
     let current = screens.iter().position(|ids| ids.first().is_some_and(|id| id == screen));
     current.or_else(|| screens.iter().position(|ids| ids.iter().any(|id| id == screen)))
 }

@@ -19,62 +19,62 @@ pub struct Scene {
     /// The machines, the network, the applications.
     pub plan: Plan,
     /// Timed action lines that run before the scene opens; see [`crate::action`].
-    pub before: Vec<(Instant, String)>,
+    pub setup: Vec<(Instant, String)>,
     /// When the scene opens, paused. Earlier events are not shown.
     pub open: Until,
     /// The reader's own client, if there is one.
-    pub you: Option<Client>,
+    pub client: Option<ClientSetup>,
 }
 
 /// The initial state of the reader's client.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Client {
+pub struct ClientSetup {
     /// The port of the server that the client connects to first.
-    pub knows: u16,
+    pub seed_port: u16,
     /// Whether the client starts with the whole slot map.
-    pub map: bool,
+    pub has_slot_map: bool,
 }
 
 /// The part of a run between two stops.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Stretch {
+pub struct Segment {
     /// When the segment ends. `None`: as soon as every command has its reply.
     pub until: Option<Until>,
     /// Extra simulated time after `until`, for example to stop while a message is in flight.
-    pub plus_ms: u64,
+    pub extra_ms: u64,
     /// How long the animation lasts.
-    pub over_ms: u64,
+    pub animation_ms: u64,
 }
 
-impl Default for Stretch {
+impl Default for Segment {
     fn default() -> Self {
-        Self { until: None, plus_ms: 0, over_ms: 3000 }
+        Self { until: None, extra_ms: 0, animation_ms: 3000 }
     }
 }
 
 /// The rows of `plan.txt` for one screen.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Clock {
+pub struct ScreenPlan {
     /// The ids of removed screens that this one replaces. Progress saved on them resumes here.
-    pub was: Vec<String>,
+    pub former_ids: Vec<String>,
     /// The segment that leads to this screen.
-    pub stretch: Stretch,
+    pub segment: Segment,
     /// The scene of the screen. `None`: the main run continues.
     pub scene: Option<String>,
     /// Action lines that run at the start of the segment; see [`crate::action`].
-    pub acts: Vec<String>,
+    pub actions: Vec<String>,
     /// Layers that are shown from this screen on.
     pub show: Vec<Layer>,
     /// Layers that are hidden from this screen on.
     pub hide: Vec<Layer>,
     /// The subjects of the text. They get a ring, and everything else is dimmed.
-    pub point: Vec<Highlight>,
+    pub highlights: Vec<Highlight>,
     /// The port of the server whose view of the cluster is shown.
-    pub eyes: Option<u16>,
+    pub viewpoint: Option<u16>,
     /// The reader can use the Lab's tools and control time.
-    pub free: bool,
+    pub is_free_play: bool,
     /// The world runs while the reader reads. For the start story only.
-    pub runs: bool,
+    pub keeps_running: bool,
 }
 
 /// A layer of the stage, named after its keyword in `plan.txt`. All layers start hidden.

@@ -29,27 +29,27 @@ pub struct Situation {
     /// The moment at which it opens.
     pub at: Instant,
     /// The moment at which the outcome is clear.
-    pub ends: Instant,
+    pub ends_at: Instant,
     /// The decision that the situation demonstrates.
-    pub about: Option<About>,
+    pub about: Option<FeaturedDecision>,
     /// The guard that the situation demonstrates.
-    pub rule: Option<Rule>,
+    pub guard_demo: Option<GuardDemo>,
     /// A second version to run side by side with the plan's, as a value of `slotscope-like`.
-    pub beside: Option<String>,
+    pub compared_version: Option<String>,
 }
 
 /// A guard that a situation disables for comparison.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Rule {
+pub struct GuardDemo {
     /// The guard's name in `slotscope-break`.
     pub guard: String,
     /// The id of the invariant that is violated without the guard, if any.
-    pub promise: Option<String>,
+    pub invariant: Option<String>,
 }
 
 /// The refusal or delay that a situation demonstrates.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum About {
+pub enum FeaturedDecision {
     /// The decision in the record with this sequence number.
     Decided(u64),
     /// This host's answer to a question.

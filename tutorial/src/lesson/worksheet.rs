@@ -91,7 +91,7 @@ pub(crate) fn parse_row(
         return if row.is_empty() { Ok(()) } else { Err(WorksheetError::UnknownRow) };
     };
     let new_step =
-        |text: &str| WorksheetStep { words: resolve_repairs(text, lang), typed: Vec::new() };
+        |text: &str| WorksheetStep { text: resolve_repairs(text, lang), commands: Vec::new() };
     match key {
         "step" => {
             let text = MESSAGES.try_format(lang, rest.trim(), &[]);
@@ -103,22 +103,22 @@ pub(crate) fn parse_row(
         "?" => {}
         "$" => {
             let step = steps.last_mut().ok_or(WorksheetError::CommandWithoutStep)?;
-            step.typed.push(CommandLine {
+            step.commands.push(CommandLine {
                 command: rest.into(),
-                shows: String::new(),
+                expected_output: String::new(),
                 proves: VerifyCondition::Nothing,
             });
         }
         ">" | "=" | "&" => {
-            let line = steps.last_mut().and_then(|step| step.typed.last_mut());
+            let line = steps.last_mut().and_then(|step| step.commands.last_mut());
             let line = line.ok_or(WorksheetError::OutputWithoutCommand)?;
-            line.shows = rest.into();
+            line.expected_output = rest.into();
             line.proves = match key {
-                "=" => VerifyCondition::Deed,
+                "=" => VerifyCondition::StepDone,
                 "&" => VerifyCondition::Health,
                 _ => VerifyCondition::Nothing,
             };
-            if line.proves != VerifyCondition::Nothing && question(&line.command).is_none() {
+            if line.proves != VerifyCondition::Nothing && parse_read_only(&line.command).is_none() {
                 return Err(WorksheetError::NotReadOnly);
             }
         }
@@ -129,13 +129,13 @@ pub(crate) fn parse_row(
 
 /// A `redis-cli` line that changes nothing on the server.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Question<'a> {
+pub struct ReadOnlyCommand<'a> {
     /// The server's port.
     pub port: u16,
     /// Whether redirections are followed.
-    pub follows: bool,
+    pub follows_redirects: bool,
     /// The command and its arguments.
-    pub words: Vec<&'a str>,
+    pub args: Vec<&'a str>,
 }
 
 /// Commands that can be sent at any time.
@@ -147,7 +147,7 @@ const READ_ONLY_CLUSTER_COMMANDS: [&str; 3] = ["INFO", "NODES", "SLOTS"];
 /// Parses a line such as `redis-cli -p 7002 ROLE`. Returns `None` if the line needs a shell or may
 /// change data.
 #[must_use]
-pub fn question(line: &str) -> Option<Question<'_>> {
+pub fn parse_read_only(line: &str) -> Option<ReadOnlyCommand<'_>> {
     let mut words = line.split(' ').skip_while(|arg| *arg != "redis-cli").skip(1).peekable();
     let follows = words.next_if_eq(&"-c").is_some();
     words.next_if_eq(&"-p")?;
@@ -162,7 +162,11 @@ pub fn question(line: &str) -> Option<Question<'_>> {
     };
     let is_plain =
         line.starts_with("redis-cli ") && !line.contains(['|', ';', '$', '&', '>', '\'']);
-    (is_read_only && is_plain).then_some(Question { port, follows, words })
+    (is_read_only && is_plain).then_some(ReadOnlyCommand {
+        port,
+        follows_redirects: follows,
+        args: words,
+    })
 }
 
 #[cfg(test)]
@@ -171,9 +175,12 @@ mod tests {
 
     #[test]
     fn only_plain_read_only_lines_can_be_repeated() {
-        let role = Question { port: 7002, follows: false, words: vec!["ROLE"] };
-        assert_eq!(question("redis-cli -p 7002 ROLE"), Some(role));
-        assert!(question("redis-cli -c -p 7000 GET foo").is_some_and(|command| command.follows));
+        let role = ReadOnlyCommand { port: 7002, follows_redirects: false, args: vec!["ROLE"] };
+        assert_eq!(parse_read_only("redis-cli -p 7002 ROLE"), Some(role));
+        assert!(
+            parse_read_only("redis-cli -c -p 7000 GET foo")
+                .is_some_and(|command| command.follows_redirects)
+        );
         for line in [
             "redis-cli -p 7002 SET foo bar",
             "redis-cli -p 7002 CLUSTER FAILOVER",
@@ -184,7 +191,7 @@ mod tests {
             "redis-cli -p 7002",
             "kill redis-cli -p 7002 ROLE",
         ] {
-            assert_eq!(question(line), None, "{line}");
+            assert_eq!(parse_read_only(line), None, "{line}");
         }
     }
 
@@ -192,15 +199,14 @@ mod tests {
     fn untranslated_inline_text_falls_back_to_english() {
         let sheet =
             "en Ask it.\nzh 问一问。\n$ redis-cli ROLE\nen Stop it.\n$ redis-cli SHUTDOWN\n";
-        let texts =
-            |lang| steps(sheet, lang).into_iter().map(|step| step.words).collect::<Vec<_>>();
+        let texts = |lang| steps(sheet, lang).into_iter().map(|step| step.text).collect::<Vec<_>>();
         assert_eq!(texts("zh"), ["问一问。", "Stop it."]);
         assert_eq!(texts("eo"), ["Ask it.", "Stop it."]);
     }
 
     #[test]
     fn a_step_row_takes_its_text_from_the_catalog() {
-        let text = |lang| steps("step sentinel-stop\n", lang).remove(0).words;
+        let text = |lang| steps("step sentinel-stop\n", lang).remove(0).text;
         assert_eq!([text("en"), text("tlh")], ["Stop them all."; 2]);
         assert_ne!(text("zh"), text("en"));
         let unknown = parse_row("step nothing", Lang::En, &mut Vec::new());
@@ -212,8 +218,8 @@ mod tests {
         let sheet = "en Ask it.\nzh 问一问。\n$ redis-cli -p 7002 ROLE\n= slave\n";
         let [step] = steps(sheet, "zh").try_into().unwrap();
         assert_eq!(
-            (step.words.as_str(), step.typed[0].proves),
-            ("问一问。", VerifyCondition::Deed)
+            (step.text.as_str(), step.commands[0].proves),
+            ("问一问。", VerifyCondition::StepDone)
         );
         assert!(parse_row("= slave", Lang::En, &mut Vec::new()).is_err());
         let mut steps = steps("en Shut it down.\n$ redis-cli -p 7002 SHUTDOWN\n", "en");

@@ -6,7 +6,7 @@ use slotscope_core::time::Instant;
 use super::Moment;
 use super::{
     ast::{Expr, Op, Path, Pattern, Term},
-    facts::Facts,
+    facts::WorldState,
     trace::Event,
     value::Value,
 };
@@ -34,7 +34,7 @@ impl Env {
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Scope<'a> {
     /// The state now.
-    pub(crate) facts: &'a Facts,
+    pub(crate) facts: &'a WorldState,
     /// Events so far, ascending.
     pub(crate) events: &'a [Event],
     /// Only events in this span of time count.
@@ -49,9 +49,9 @@ pub(crate) struct Evaluation {
     /// The bindings for which the expression holds. Empty if it does not hold.
     pub(crate) envs: Vec<Env>,
     /// The actual value.
-    pub(crate) seen: String,
+    pub(crate) actual: String,
     /// The expected value.
-    pub(crate) wanted: String,
+    pub(crate) expected: String,
     /// The last matching event.
     pub(crate) nearest: Option<Moment>,
 }
@@ -75,8 +75,8 @@ impl Scope<'_> {
             Expr::Not(inner) => {
                 let inner = self.eval(inner, env);
                 let envs = if inner.holds() { Vec::new() } else { vec![env.clone()] };
-                let wanted = format!("not {}", inner.wanted);
-                Evaluation { envs, wanted, ..inner }
+                let wanted = format!("not {}", inner.expected);
+                Evaluation { envs, expected: wanted, ..inner }
             }
             Expr::ForAll(names, inner) => self.for_all(names, inner, env),
             Expr::Compare(left, op, right) => self.compare(left, *op, right, env),
@@ -109,8 +109,8 @@ impl Scope<'_> {
         for port in self.facts.running() {
             let result = self.for_all(rest, inner, &env.with(*name, Value::port(Some(port))));
             if !result.holds() {
-                let seen = format!("{name} = {port}: {}", result.seen);
-                return Evaluation { seen, envs: Vec::new(), ..result };
+                let seen = format!("{name} = {port}: {}", result.actual);
+                return Evaluation { actual: seen, envs: Vec::new(), ..result };
             }
             last = Evaluation { envs: vec![env.clone()], ..result };
         }
@@ -130,7 +130,7 @@ impl Scope<'_> {
             _ => format!("{} {}", op.as_str(), self.value(right, env).0),
         };
         let envs = if holds { vec![env.clone()] } else { Vec::new() };
-        Evaluation { envs, seen: seen.to_string(), wanted, nearest }
+        Evaluation { envs, actual: seen.to_string(), expected: wanted, nearest }
     }
 
     pub(crate) fn value(&self, term: &Term, env: &Env) -> (Value, Option<Moment>) {
@@ -289,8 +289,8 @@ impl Scope<'_> {
         let last = ends.first().and_then(|(_, last)| *last);
         Evaluation {
             envs: ends.iter().map(|(env, _)| env.clone()).collect(),
-            seen: last.map_or_else(String::new, |event| format!("{event} at {}", event.at)),
-            wanted: chain.last().map_or_else(String::new, |pattern| pattern.text.clone()),
+            actual: last.map_or_else(String::new, |event| format!("{event} at {}", event.at)),
+            expected: chain.last().map_or_else(String::new, |pattern| pattern.text.clone()),
             nearest: last.map(moment),
         }
     }
@@ -303,7 +303,7 @@ fn chain_mismatch(chain: &[Pattern], index: usize, last: Option<&Event>) -> Eval
         Some(event) => format!("{event} at {}, then none", event.at),
         None => "none".into(),
     };
-    Evaluation { envs: Vec::new(), seen, wanted, nearest: last.map(moment) }
+    Evaluation { envs: Vec::new(), actual: seen, expected: wanted, nearest: last.map(moment) }
 }
 
 fn moment(event: &Event) -> Moment {

@@ -14,7 +14,7 @@ use super::value::Value;
 
 /// The state at one moment.
 #[derive(Clone, Debug, Default)]
-pub struct Facts {
+pub struct WorldState {
     /// World time.
     pub now: Instant,
     pub(crate) nodes: Vec<NodeFacts>,
@@ -34,10 +34,10 @@ pub(crate) struct NodeFacts {
     sentinel: Option<SentinelView>,
 }
 
-impl Facts {
+impl WorldState {
     /// Captures the current state of `world`.
     #[must_use]
-    pub fn of(world: &World) -> Self {
+    pub fn capture(world: &World) -> Self {
         let mut facts = Self { now: world.now(), ..Self::default() };
         for (at, host) in (0..).map(slotscope_core::sim::HostIdx).zip(world.hosts()) {
             let snapshot = world.snapshot(at);

@@ -41,7 +41,7 @@ pub use ast::{Predicate, Source};
 pub use error::PredicateError;
 pub(crate) use eval::{Env, Evaluation, Scope};
 pub(crate) use event_log::{EventLog, is_in_history};
-pub use facts::Facts;
+pub use facts::WorldState;
 pub use query::Query;
 pub use schema::{EVENTS, event_schema};
 pub use trace::{Event, Moment, Ports, refusal_id};
@@ -49,7 +49,7 @@ pub use value::Value;
 
 impl Predicate {
     /// Whether a predicate of the state or the ledger holds at one moment.
-    pub(crate) fn holds_in(&self, facts: &Facts) -> bool {
+    pub(crate) fn holds_in(&self, facts: &WorldState) -> bool {
         let scope = Scope { facts, events: &[], from: Instant::ZERO, until: Instant::NEVER };
         scope.eval(&self.expr, &Env::default()).holds()
     }

@@ -8,7 +8,7 @@
 use slotscope_core::{sim::World, time::Instant};
 
 use super::{
-    Env, Event, Facts, Predicate, PredicateError, Scope, Source, Value, ast::Term,
+    Env, Event, Predicate, PredicateError, Scope, Source, Value, WorldState, ast::Term,
     event_log::EventLog, parser::parse_value,
 };
 
@@ -56,14 +56,14 @@ impl Query {
 
     /// Evaluates the query and formats its value. `pressed` is the time of the last press.
     #[must_use]
-    pub fn of(&self, world: &World, pressed: Instant) -> String {
+    pub fn evaluate(&self, world: &World, pressed: Instant) -> String {
         let names = self.term.pattern().map(|pattern| pattern.name).into_iter();
         let names =
             names.chain(matches!(self.window, Window::SinceKill).then_some("kill")).collect();
         let mut log = EventLog::new(names, 0);
         log.read(world);
         let needs_state = matches!(self.source, Source::State | Source::Ledger);
-        let facts = if needs_state { Facts::of(world) } else { Facts::default() };
+        let facts = if needs_state { WorldState::capture(world) } else { WorldState::default() };
         let events: &[Event] = log.events();
         let from = match self.window {
             Window::All => Instant::ZERO,
@@ -93,7 +93,7 @@ fn strip_keyword<'a>(text: &'a str, word: &str) -> (bool, &'a str) {
 
 impl Predicate {
     /// The names of the events that the predicate refers to.
-    pub(crate) fn names(&self) -> impl Iterator<Item = &'static str> {
+    pub(crate) fn event_names(&self) -> impl Iterator<Item = &'static str> {
         self.patterns().into_iter().map(|pattern| pattern.name)
     }
 }

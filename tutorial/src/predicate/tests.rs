@@ -92,7 +92,7 @@ fn failover_events() -> Vec<Event> {
 }
 
 fn evaluate(text: &str, env: &Env) -> Evaluation {
-    let (facts, events) = (Facts::default(), failover_events());
+    let (facts, events) = (WorldState::default(), failover_events());
     let predicate = Predicate::parse(text).unwrap();
     let scope =
         Scope { facts: &facts, events: &events, from: Instant::ZERO, until: Instant::NEVER };
@@ -108,7 +108,11 @@ fn holds(text: &str) {
 fn assert_fails(text: &str, seen: &str, wanted: &str) {
     let evaluation = evaluate(text, &Env::default());
     assert!(!evaluation.holds(), "{text}");
-    assert_eq!((evaluation.seen.as_str(), evaluation.wanted.as_str()), (seen, wanted), "{text}");
+    assert_eq!(
+        (evaluation.actual.as_str(), evaluation.expected.as_str()),
+        (seen, wanted),
+        "{text}"
+    );
 }
 
 #[test]
@@ -157,7 +161,7 @@ fn a_variable_keeps_its_binding() {
 
 #[test]
 fn a_span_of_time_limits_what_counts() {
-    let (facts, events) = (Facts::default(), failover_events());
+    let (facts, events) = (WorldState::default(), failover_events());
     let predicate =
         Predicate::parse("T: eventually AuthAck{count>=2} within 6s since kill{7002}").unwrap();
     let until = |ms| Scope {

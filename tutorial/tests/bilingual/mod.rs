@@ -30,15 +30,15 @@ fn a_lesson_plays_to_its_end_and_has_its_worksheet() {
     let files = ["lessons/start.txt", "lessons/09-failover/hands.txt", "lessons/stop.txt"];
     let expected = |prefix: &str| files.map(|file| rows(file, prefix)).concat();
     for (lang, lesson) in load(&sample("lessons")) {
-        let texts: Vec<_> = lesson.hands.iter().map(|step| step.words.clone()).collect();
+        let texts: Vec<_> = lesson.worksheet.iter().map(|step| step.text.clone()).collect();
         assert_eq!(texts, expected(&format!("{lang} ")));
-        let lines = lesson.hands.iter().flat_map(|step| &step.typed);
+        let lines = lesson.worksheet.iter().flat_map(|step| &step.commands);
         assert_eq!(lines.map(|line| line.command.clone()).collect::<Vec<_>>(), expected("$ "));
 
         let last = lesson.screens.last().unwrap().id.clone();
-        let player = Player::follow(&Rc::new(lesson), &[ScreenPresses::at(&last)]).unwrap();
-        assert_eq!(player.screen(player.last()).id, last);
-        assert!(player.stops().iter().all(|stop| stop.found));
+        let player = Player::restore(&Rc::new(lesson), &[ScreenPresses::new(&last)]).unwrap();
+        assert_eq!(player.screen(player.current_stop()).id, last);
+        assert!(player.stops().iter().all(|stop| stop.is_reached));
     }
 }
 
@@ -54,7 +54,7 @@ fn a_worksheet_copied_into_the_course_replaces_ours_and_includes_our_shared_step
         fs::copy(entry.path(), folder.join("09-failover").join(entry.file_name())).unwrap();
     }
     for (lang, lesson) in load(&folder) {
-        let texts: Vec<_> = lesson.hands.iter().map(|step| step.words.clone()).collect();
+        let texts: Vec<_> = lesson.worksheet.iter().map(|step| step.text.clone()).collect();
         let own = rows("lessons/09-failover/hands.txt", &format!("{lang} "));
         assert_eq!(texts[2..texts.len() - 1], own);
         assert_eq!(texts[0].is_ascii(), lang == "en");
@@ -64,7 +64,7 @@ fn a_worksheet_copied_into_the_course_replaces_ours_and_includes_our_shared_step
 #[test]
 fn a_situation_uses_its_inline_text() {
     let situations = load_situations(&sample("situations")).unwrap();
-    let translations: Vec<_> = situations.iter().flat_map(|loaded| &loaded.langs).collect();
+    let translations: Vec<_> = situations.iter().flat_map(|loaded| &loaded.translations).collect();
     assert_eq!(translations.len(), 6);
     for (lang, situation) in translations {
         let file = format!("situations/{}.txt", situation.id);

@@ -4,7 +4,7 @@ use std::{collections::BTreeSet, path::Path};
 
 use slotscope_tutorial::{
     Lang,
-    drill::{Debrief, Drill, Flaw, Folder, Story, Variant, of_month},
+    drill::{Debrief, Drill, Flaw, Folder, Story, Variant, monthly_drill},
 };
 
 use crate::{begin, legacy_expectation, play, read_folder};
@@ -14,12 +14,12 @@ fn translations_have_the_same_structure_and_commands() {
     let code = |texts: &[String]| -> BTreeSet<String> {
         texts.iter().flat_map(|text| text.split('`').skip(1).step_by(2)).map(Into::into).collect()
     };
-    for folder in Folder::shelf() {
-        let first = Drill::read(&folder, &Variant::default(), Lang::En).unwrap();
+    for folder in Folder::built_in() {
+        let first = Drill::load(&folder, &Variant::default(), Lang::En).unwrap();
         for twist in first.script.twists.iter().cloned().map(Some).chain([None]) {
             let variant = Variant { twist, ..Variant::default() };
             let [en, zh] = [Lang::En, Lang::Zh]
-                .map(|lang| Drill::read(&folder, &variant, lang).unwrap().story);
+                .map(|lang| Drill::load(&folder, &variant, lang).unwrap().story);
             let name = format!("{} {:?}", folder.id, variant.twist);
             assert!(en.title != zh.title && en.hints.len() == 3, "{name}");
             let ids =
@@ -37,8 +37,8 @@ fn translations_have_the_same_structure_and_commands() {
             }
         }
         assert_eq!(
-            first.story.again.is_some(),
-            !first.script.rules.again.is_empty(),
+            first.story.second_fault.is_some(),
+            !first.script.rules.second_fault.is_empty(),
             "{}",
             folder.id
         );
@@ -46,7 +46,7 @@ fn translations_have_the_same_structure_and_commands() {
 }
 
 fn edit_file(file: &str, change: impl Fn(&str) -> String) -> Folder {
-    let mut folder = Folder::named("08").unwrap();
+    let mut folder = Folder::find("08").unwrap();
     let (_, text) = folder.files.iter_mut().find(|(name, _)| name == file).unwrap();
     *text = change(text);
     folder
@@ -66,7 +66,7 @@ fn a_parse_error_names_the_file_the_line_and_the_expected_form() {
         ("good.run", "start 7002", "expected: $ line"),
     ] {
         let folder = edit_file(file, |text| format!("\n{row}\n{text}"));
-        let error = Drill::read(&folder, &Variant::default(), Lang::En).unwrap_err().to_string();
+        let error = Drill::load(&folder, &Variant::default(), Lang::En).unwrap_err().to_string();
         assert!(
             error.starts_with(&format!("08-too-old/{file}:2: ")) && error.contains(expected),
             "{error}"
@@ -76,16 +76,16 @@ fn a_parse_error_names_the_file_the_line_and_the_expected_form() {
 
 #[test]
 fn files_from_windows_are_the_same_drill() {
-    let clean = Folder::named("8").unwrap();
+    let clean = Folder::find("8").unwrap();
     let mut saved = clean.clone();
     for (_, text) in &mut saved.files {
         *text = format!("\u{feff}{}", text.replace('\n', " \r\n"));
     }
     let [clean, saved] =
-        [clean, saved].map(|it| Drill::read(&it, &Variant::default(), Lang::Zh).unwrap());
+        [clean, saved].map(|it| Drill::load(&it, &Variant::default(), Lang::Zh).unwrap());
     assert_eq!(
-        (clean.story, clean.good, clean.script.faults),
-        (saved.story, saved.good, saved.script.faults)
+        (clean.story, clean.solution, clean.script.faults),
+        (saved.story, saved.solution, saved.script.faults)
     );
 }
 
@@ -94,26 +94,26 @@ fn a_drill_can_define_its_own_check() {
     let folder = edit_file("plan.txt", |text| {
         format!("judge 7005 leads: S: node(7005).role == master\n{text}")
     });
-    let debrief = Debrief::of(begin(&folder, &Variant::default()));
-    assert_eq!(debrief.good.judgement.flaws, [Flaw::Unmet("7005 leads".into())]);
+    let debrief = Debrief::new(begin(&folder, &Variant::default()));
+    assert_eq!(debrief.solution_outcome.judgement.flaws, [Flaw::Unmet("7005 leads".into())]);
 }
 
 #[test]
 fn the_monthly_drill_cycles_through_all_drills() {
-    let count = Folder::shelf().len();
+    let count = Folder::built_in().len();
     let months =
-        (2027..).flat_map(|year| (1..=12).map(move |month| of_month(year, month).unwrap()));
+        (2027..).flat_map(|year| (1..=12).map(move |month| monthly_drill(year, month).unwrap()));
     let ids: BTreeSet<String> = months.take(count).map(|(folder, _)| folder.id).collect();
     assert_eq!(ids.len(), count);
 }
 
 #[test]
 fn hints_and_post_mortems_show_the_command_for_their_procedures() {
-    let debrief = Debrief::of(begin(&Folder::named("01").unwrap(), &Variant::default()));
+    let debrief = Debrief::new(begin(&Folder::find("01").unwrap(), &Variant::default()));
     let drill = debrief.session.drill();
     let line = "“Repair a replication link”: `slotscope repairs repair-replication`";
-    assert!(!drill.say_hint(&drill.story.hints[0]).contains("slotscope repairs"));
-    assert!(drill.say_hint(&drill.story.hints[2]).ends_with(line));
+    assert!(!drill.format_hint(&drill.story.hints[0]).contains("slotscope repairs"));
+    assert!(drill.format_hint(&drill.story.hints[2]).ends_with(line));
     assert!(debrief.post_mortem(None).contains(line));
 }
 
@@ -122,7 +122,7 @@ fn hints_and_post_mortems_show_the_command_for_their_procedures() {
 fn a_folder_of_release_2e9e6517_loads_and_its_runs_end_as_written() {
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/drills/2e9e6517/01-password");
     let (folder, variant) = (read_folder(&path), Variant::default());
-    let title = |lang| Drill::read(&folder, &variant, lang).unwrap().story.title;
+    let title = |lang| Drill::load(&folder, &variant, lang).unwrap().story.title;
     assert_ne!(title(Lang::En), title(Lang::Zh));
     for name in ["good.run", "half.run", "trap.run"] {
         let (text, mut failures) = (folder.file(name).unwrap(), Vec::new());
@@ -134,8 +134,8 @@ fn a_folder_of_release_2e9e6517_loads_and_its_runs_end_as_written() {
 
 #[test]
 fn an_untranslated_story_falls_back_to_english() {
-    let mut folder = Folder::named("01").unwrap();
+    let mut folder = Folder::find("01").unwrap();
     folder.files.retain(|(name, _)| name != "drill.zh.md");
-    let title = |lang| Drill::read(&folder, &Variant::default(), lang).unwrap().story.title;
+    let title = |lang| Drill::load(&folder, &Variant::default(), lang).unwrap().story.title;
     assert_eq!(title(Lang::Zh), title(Lang::En));
 }

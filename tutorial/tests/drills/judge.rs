@@ -2,7 +2,7 @@
 
 use slotscope_tutorial::{
     Lang,
-    drill::{Debrief, Flaw, Folder, Messages, Price, Step, Variant, Verdict},
+    drill::{Debrief, Flaw, Folder, LineEffect, Messages, Step, Variant, Verdict},
 };
 
 use crate::{begin, debrief::full_debrief, expectation, legacy_expectation, session_after};
@@ -12,31 +12,34 @@ const BUMP: &str = "redis-cli -p 7001 CLUSTER BUMPEPOCH";
 const TIMEOUT: &str =
     "redis-cli -p 7001 CONFIG SET cluster-node-timeout 5000; redis-cli -p 7001 CONFIG REWRITE";
 
-fn describe(effect: &Price) -> String {
-    MESSAGES.list(effect.say(MESSAGES).into_iter().map(|(text, _)| text))
+fn describe(effect: &LineEffect) -> String {
+    MESSAGES.join_phrases(effect.describe(MESSAGES).into_iter().map(|(text, _)| text))
 }
 
 #[test]
 fn a_repeated_command_has_one_shared_effect() {
-    let once = full_debrief(session_after("12", &[BUMP])).prices.remove(0);
-    assert!(once.lost < -800 && once.stand_ins.is_empty(), "{once:?}");
+    let once = full_debrief(session_after("12", &[BUMP])).effects.remove(0);
+    assert!(once.lost < -800 && once.substitutes.is_empty(), "{once:?}");
     let debrief =
         full_debrief(session_after("12", &[BUMP, "redis-cli -p 7000 CONFIG SET hz 11", BUMP]));
-    let [first, unrelated, second] = &debrief.prices[..] else { panic!("{:?}", debrief.prices) };
-    assert!(first.lost < -800 && second.lost == first.lost, "{:?}", debrief.prices);
+    let [first, unrelated, second] = &debrief.effects[..] else { panic!("{:?}", debrief.effects) };
+    assert!(first.lost < -800 && second.lost == first.lost, "{:?}", debrief.effects);
     assert!(
         describe(first).ends_with("together with the line at 00:01:20, which can do the same job")
     );
-    assert_eq!(second.stand_ins, [debrief.session.entries()[0].at]);
+    assert_eq!(second.substitutes, [debrief.session.entries()[0].at]);
     assert_eq!(describe(unrelated), "made no difference");
 }
 
 #[test]
 fn a_repetition_that_changed_nothing_counts_as_a_substitute() {
     let debrief = full_debrief(session_after("03", &["start 7005", "start 7005", "start 7005"]));
-    assert_eq!(debrief.prices.len(), 3, "{:?}", debrief.prices);
-    for effect in &debrief.prices {
-        assert_eq!(effect.spared, Some(Flaw::LastReplicaStopped { replica: 7005, master: 7002 }));
+    assert_eq!(debrief.effects.len(), 3, "{:?}", debrief.effects);
+    for effect in &debrief.effects {
+        assert_eq!(
+            effect.prevented,
+            Some(Flaw::LastReplicaStopped { replica: 7005, master: 7002 })
+        );
     }
 }
 
@@ -44,24 +47,24 @@ fn a_repetition_that_changed_nothing_counts_as_a_substitute() {
 fn different_commands_with_one_effect_are_grouped() {
     let takeover = |port| format!("redis-cli -p {port} CLUSTER FAILOVER TAKEOVER");
     let debrief = full_debrief(session_after("09", &[&takeover(7003), &takeover(7004)]));
-    assert_eq!(debrief.prices.len(), 2);
-    for effect in &debrief.prices {
-        assert!(effect.errors < -500 && effect.stand_ins.len() == 1, "{effect:?}");
+    assert_eq!(debrief.effects.len(), 2);
+    for effect in &debrief.effects {
+        assert!(effect.errors < -500 && effect.substitutes.len() == 1, "{effect:?}");
     }
 }
 
 #[test]
 fn avoidable_loss_has_its_own_verdict_and_earlier_rows_still_match() {
-    let late = Debrief::of(session_after("12", &["sleep 4m", TIMEOUT]));
+    let late = Debrief::new(session_after("12", &["sleep 4m", TIMEOUT]));
     assert_eq!(late.headline(), "Avoidable data loss");
 
-    let debrief = Debrief::of(session_after(
+    let debrief = Debrief::new(session_after(
         "02",
         &["redis-cli -p 7002 CLUSTER SETSLOT 15997 STABLE", "app"],
     ));
-    assert_eq!(debrief.own.judgement.verdict(), Verdict::Lost);
+    assert_eq!(debrief.outcome.judgement.verdict(), Verdict::Lost);
     assert_eq!(
-        debrief.own.judgement.sentences(MESSAGES)[1],
+        debrief.outcome.judgement.sentences(MESSAGES)[1],
         "26 keys are orphaned on 7000: it does not own their slot, so no client finds them."
     );
     assert_eq!(expectation(&debrief), "expect lost lost orphaned errors 0 lost 11");
@@ -71,32 +74,32 @@ fn avoidable_loss_has_its_own_verdict_and_earlier_rows_still_match() {
 #[test]
 fn each_stopped_last_replica_is_reported_and_attributed() {
     let debrief = full_debrief(session_after("03", &["stop 7003"]));
-    let sentences = debrief.own.judgement.sentences(MESSAGES).join("\n");
+    let sentences = debrief.outcome.judgement.sentences(MESSAGES).join("\n");
     for (replica, master) in [(7003, 7000), (7005, 7002)] {
         let named = format!("{replica} is not running, and it is the last replica of {master}.");
         assert!(sentences.contains(&named), "{sentences}");
     }
     let caused = Flaw::LastReplicaStopped { replica: 7003, master: 7000 };
-    assert_eq!(debrief.prices[0].caused, Some(caused));
+    assert_eq!(debrief.effects[0].caused, Some(caused));
 }
 
 #[test]
 fn a_gamble_is_reported_with_its_odds_for_each_cause() {
     let debrief = full_debrief(session_after("12", &[BUMP, TIMEOUT]));
     assert_eq!(debrief.headline(), "Quiet night, but it was a gamble");
-    let odds = debrief.odds().join("\n");
+    let odds = debrief.gamble_remarks().join("\n");
     assert!(odds.contains("of 12 runs") && odds.contains("0 of 6 with another one"), "{odds}");
-    assert!(debrief.post_mortem(None).contains(&debrief.odds()[0]));
+    assert!(debrief.post_mortem(None).contains(&debrief.gamble_remarks()[0]));
 }
 
 #[test]
 fn force_is_a_gamble_only_without_a_look_at_the_old_master() {
     let variant = Variant { twist: Some("dead-disk".into()), ..Variant::default() };
-    let session = begin(&Folder::named("08").unwrap(), &variant);
+    let session = begin(&Folder::find("08").unwrap(), &variant);
     let force = Step::Line("redis-cli -p 7005 CLUSTER FAILOVER FORCE".into());
     let is_gamble = |steps: &[_]| {
-        let mut debrief = Debrief::of(session.with(steps));
-        debrief.finish_odds();
+        let mut debrief = Debrief::new(session.replay(steps));
+        debrief.finish_gamble_check();
         debrief.is_gamble()
     };
     assert!(!is_gamble(&[Step::Line("ls 7002".into()), force.clone()]));
@@ -105,13 +108,19 @@ fn force_is_a_gamble_only_without_a_look_at_the_old_master() {
 
 #[test]
 fn no_good_run_is_a_gamble() {
-    for folder in Folder::shelf() {
+    for folder in Folder::built_in() {
         let twists = begin(&folder, &Variant::default()).drill().script.twists.clone();
         for twist in twists.into_iter().map(Some).chain([None]) {
             let session = begin(&folder, &Variant { twist, ..Variant::default() });
-            let mut debrief = Debrief::of(session.with(&session.drill().good));
-            debrief.finish_odds();
-            assert_eq!(debrief.odds(), [""; 0], "{} {:?}", folder.id, session.drill().variant);
+            let mut debrief = Debrief::new(session.replay(&session.drill().solution));
+            debrief.finish_gamble_check();
+            assert_eq!(
+                debrief.gamble_remarks(),
+                [""; 0],
+                "{} {:?}",
+                folder.id,
+                session.drill().variant
+            );
         }
     }
 }
@@ -128,6 +137,6 @@ fn a_read_only_admin_command_is_not_a_change() {
             "redis-cli -c -p 7000 SET info 1",
         ],
     );
-    let changes: Vec<bool> = session.entries().iter().map(|entry| entry.is_deed).collect();
+    let changes: Vec<bool> = session.entries().iter().map(|entry| entry.is_change).collect();
     assert_eq!(changes, [false, false, false, false, true]);
 }

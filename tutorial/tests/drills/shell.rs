@@ -5,7 +5,7 @@ use slotscope_tutorial::drill::{Debrief, DrillSession, LINE_MS, Prompt, Step};
 use crate::session_after;
 
 fn run(session: &mut DrillSession, line: &str) -> String {
-    session.take(Step::Line(line.into())).unwrap().said.clone()
+    session.execute(Step::Line(line.into())).unwrap().output.clone()
 }
 
 #[test]
@@ -103,7 +103,7 @@ fn a_mistake_is_explained_and_takes_no_time() {
     }
     assert!(
         session
-            .take(Step::Line("x".repeat(3000)))
+            .execute(Step::Line("x".repeat(3000)))
             .unwrap_err()
             .to_string()
             .contains("Nothing was run")
@@ -111,7 +111,7 @@ fn a_mistake_is_explained_and_takes_no_time() {
     run(&mut session, "df");
     assert_eq!(session.now(), open.plus_ms(LINE_MS));
     run(&mut session, "redis-cli --cluster call 127.0.0.1:7000 DBSIZE");
-    assert!(session.entries().iter().all(|entry| !entry.is_deed));
+    assert!(session.entries().iter().all(|entry| !entry.is_change));
 }
 
 #[test]
@@ -150,8 +150,8 @@ fn a_stopped_job_finishes_its_pass_and_can_run_again() {
 #[test]
 fn an_expired_session_is_still_judged() {
     let mut session = session_after("00", &["sleep 60m"]);
-    assert!(session.take(Step::Wait(1)).unwrap_err().to_string().contains("This shift is over"));
-    assert_eq!(Debrief::of(session).own.findings.impact.errors, 0);
+    assert!(session.execute(Step::Wait(1)).unwrap_err().to_string().contains("This shift is over"));
+    assert_eq!(Debrief::new(session).outcome.findings.impact.errors, 0);
 }
 
 /// Random lines never panic, and their recording replays identically.
@@ -172,7 +172,7 @@ fn random_lines_never_panic() {
             let mut piece = || pieces[rng.below(u32::try_from(pieces.len()).unwrap()) as usize];
             run(&mut session, &(0..count).map(|_| piece()).collect::<Vec<_>>().join(" "));
         }
-        assert_eq!(first.with(&session.recording(false).steps).entries(), session.entries());
+        assert_eq!(first.replay(&session.recording(false).steps).entries(), session.entries());
     }
 }
 
@@ -182,7 +182,7 @@ fn xargs_never_runs_its_input() {
     for options in ["", "-n 2", "-r", "-L1"] {
         assert_eq!(run(&mut session, &format!("echo stop 7000 | xargs {options}")), "stop 7000");
     }
-    assert!(session.entries().iter().all(|entry| !entry.is_deed));
+    assert!(session.entries().iter().all(|entry| !entry.is_change));
 }
 
 #[test]

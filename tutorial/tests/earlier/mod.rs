@@ -16,17 +16,25 @@ fn a_lesson_of_the_first_release_is_read_and_played() {
         let titles = file.lines().filter(|line| line.starts_with("## ")).count();
         assert_eq!(lesson.screens.len(), titles, "{lang}");
         let mut player = Player::open(lesson.into()).unwrap();
-        while player.screen(player.last()).doors.is_empty() {
-            if let StopContent::Asked(_) = player.last().face {
+        while player.screen(player.current_stop()).next_links.is_empty() {
+            if let StopContent::Asked(_) = player.current_stop().content {
                 player.press(&Press::Answer(1)).unwrap();
                 let right = StopContent::Answered { quiz: 0, choice: 1, right: Some(1) };
-                assert_eq!(player.last().face, right, "the second answer was the right one");
+                assert_eq!(
+                    player.current_stop().content,
+                    right,
+                    "the second answer was the right one"
+                );
             }
-            for button in 0..player.screen(player.last()).deeds.len() {
-                player.press(&Press::Deed(button, Vec::new())).unwrap();
+            for button in 0..player.screen(player.current_stop()).buttons.len() {
+                player.press(&Press::Button(button, Vec::new())).unwrap();
             }
-            player.press(&Press::On).unwrap();
-            assert!(player.last().found, "{:?}", player.screen(player.last()).id);
+            player.press(&Press::Next).unwrap();
+            assert!(
+                player.current_stop().is_reached,
+                "{:?}",
+                player.screen(player.current_stop()).id
+            );
         }
         for check in ["order", "winner", "served", "return"] {
             assert!(player.ticks().contains(check), "{lang}: {:?}", player.report(check));
@@ -49,6 +57,6 @@ fn an_invalid_lesson_does_not_keep_others_from_loading() {
     copy("10-gone", "clause: A: count(kill) == 1", "clause: L: stale_reads == 0");
     let loaded = load_each(&folder).unwrap();
     assert_eq!(loaded.lessons.len(), 1);
-    let message = loaded.refused[0].to_string();
+    let message = loaded.errors[0].to_string();
     assert!(message.contains("10-gone/lesson.en.md:281: `stale_reads` is gone"), "{message}");
 }

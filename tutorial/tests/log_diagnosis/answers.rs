@@ -107,7 +107,7 @@ fn the_diagnosis_is_the_same_in_every_language() {
 #[test]
 fn repeats_are_counted_and_their_writers_named() {
     let times = |number| {
-        read(sample(number)).groups.into_iter().map(|group| (group.times, group.who)).next()
+        read(sample(number)).groups.into_iter().map(|group| (group.count, group.servers)).next()
     };
     assert_eq!(times("l03"), Some((2, vec![])));
     assert_eq!(times("l04"), Some((2, vec!["redis-4".into(), "redis-5".into()])));
@@ -140,7 +140,7 @@ fn files_are_merged_in_chronological_order() {
     }
     let report = reader.finish();
     let events: Vec<_> =
-        report.events.iter().map(|it| (&*it.who, &*it.id, it.role.unwrap())).collect();
+        report.events.iter().map(|it| (&*it.server, &*it.id, it.role.unwrap())).collect();
     let expected = [
         ("a", "myself.loaded", 'M'),
         ("a", "stop.asked", 'M'),

@@ -84,7 +84,7 @@ fn advice_that_can_cost_data_names_the_procedure_that_checks_first() {
 #[test]
 fn startup_warnings_are_routine() {
     let report = read("1:M 21 May 2025 19:06:01.458 # WARNING overcommit_memory is set to 0!");
-    assert_eq!(report.groups[0].weight, Weight::Step);
+    assert_eq!(report.groups[0].weight, Weight::Routine);
 }
 
 #[test]

@@ -48,7 +48,7 @@ fn an_envelope_is_removed_and_names_the_server() {
         let seen: Vec<_> = report
             .events
             .iter()
-            .map(|it| (&*it.who, it.value("epoch"), it.time_ms, it.role))
+            .map(|it| (&*it.server, it.value("epoch"), it.time_ms, it.role))
             .collect();
         assert_eq!(seen, [(who, Some("7"), Some(STAMP_MS), Some('M'))], "{envelope}");
     }
@@ -97,7 +97,7 @@ fn damaged_lines_are_still_known() {
     for glue in [" ", "", "\\n"] {
         let paragraph =
             read([0; 3].map(|_| format!("{STAMP} Connection with master lost.")).join(glue));
-        assert_eq!((paragraph.groups[0].times, paragraph.unknown_lines), (3, 0), "{glue}");
+        assert_eq!((paragraph.groups[0].count, paragraph.unknown_lines), (3, 0), "{glue}");
     }
 }
 

@@ -160,9 +160,12 @@ fn every_finding_cause_and_piece_of_advice_is_reached_in_both_languages() {
         assert_eq!(english.len(), chinese.len(), "{expected}");
         for (english, chinese) in english.into_iter().zip(chinese) {
             assert_eq!((&english.id, &english.repairs), (&chinese.id, &chinese.repairs));
-            assert!(!chinese.next.text.is_ascii() && !english.next.text.is_empty(), "{english:?}");
+            assert!(
+                !chinese.advice.text.is_ascii() && !english.advice.text.is_empty(),
+                "{english:?}"
+            );
             ids.extend(english.id.split('/').map(|id| id.replace('.', "-")));
-            advice += &english.next.text;
+            advice += &english.advice.text;
         }
     }
     let catalog = Catalog::new(&LOCALES, "log-rules");

@@ -43,9 +43,10 @@ fn sample(number: &str) -> Vec<u8> {
 /// All sentences of a report, without the lines that it quotes.
 fn sentences(report: &Report) -> String {
     let answers = report.answer.iter().chain(&report.also);
-    let texts = answers.flat_map(|answer| [&answer.what.text, &answer.why.text, &answer.next.text]);
+    let texts =
+        answers.flat_map(|answer| [&answer.what.text, &answer.why.text, &answer.advice.text]);
     texts
-        .chain(report.groups.iter().map(|group| &group.words))
+        .chain(report.groups.iter().map(|group| &group.explanation))
         .map(|text| format!("{text}\n"))
         .collect()
 }

@@ -111,7 +111,7 @@ fn a_report_does_not_grow_with_its_log() {
             .collect();
         let report = read(log);
         let counted: u64 =
-            report.groups.iter().chain(&report.unknown).map(|it| u64::from(it.times)).sum();
+            report.groups.iter().chain(&report.unknown).map(|it| u64::from(it.count)).sum();
         assert_eq!(counted + report.unknown_left_out, 2 * lines as u64);
         assert_eq!(report.events.last().unwrap().value("who"), Some(&*(lines - 1).to_string()));
         [report.groups.len(), report.unknown.len(), report.events.len(), report.servers.len()]

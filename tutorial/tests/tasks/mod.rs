@@ -5,7 +5,7 @@
 
 use std::{fs, path::Path, rc::Rc};
 
-use slotscope_tutorial::{Check, Lesson, Player, Press, ScreenPresses, Span, load_dir, plain};
+use slotscope_tutorial::{Check, Lesson, Player, Press, ScreenPresses, Span, load_dir, plain_text};
 
 /// A sequence of button presses, and its expected result.
 struct Attempt<'a> {
@@ -54,8 +54,8 @@ fn parse_attempt(row: &str) -> Attempt<'_> {
 
 /// Plays the attempts, and returns the differences from their expected results.
 fn check_attempts(lesson: &Lesson, screen: &str, attempts: &[Attempt<'_>]) -> Vec<String> {
-    let start = Player::follow(&Rc::new(lesson.clone()), &[ScreenPresses::at(screen)]).unwrap();
-    let check = start.screen(start.last()).checks[0].clone();
+    let start = Player::restore(&Rc::new(lesson.clone()), &[ScreenPresses::new(screen)]).unwrap();
+    let check = start.screen(start.current_stop()).checks[0].clone();
     let mut problems = Vec::new();
     let mut unreached = outcomes(&start);
     if outcome(&start, &check) != "open" || !explanation(&start).is_empty() {
@@ -68,7 +68,7 @@ fn check_attempts(lesson: &Lesson, screen: &str, attempts: &[Attempt<'_>]) -> Ve
         let explanation = explanation(&player);
         let is_explained = match explanation[..] {
             [] => attempt.explanation == "-" && actual == "open",
-            [one] => one.words().contains(attempt.explanation) && attempt.explanation.len() > 1,
+            [one] => one.text().contains(attempt.explanation) && attempt.explanation.len() > 1,
             _ => false,
         };
         unreached.retain(|span| explanation.iter().all(|visible| visible != span));
@@ -83,7 +83,7 @@ fn check_attempts(lesson: &Lesson, screen: &str, attempts: &[Attempt<'_>]) -> Ve
             }
         }
     }
-    problems.extend(unreached.iter().map(|span| format!("no way leads to: {}", span.words())));
+    problems.extend(unreached.iter().map(|span| format!("no way leads to: {}", span.text())));
     problems
 }
 
@@ -93,7 +93,13 @@ pub(super) fn is_outcome(span: &Span) -> bool {
 }
 
 fn outcomes(player: &Player) -> Vec<&Span> {
-    player.screen(player.last()).told.iter().flatten().filter(|span| is_outcome(span)).collect()
+    player
+        .screen(player.current_stop())
+        .paragraphs
+        .iter()
+        .flatten()
+        .filter(|span| is_outcome(span))
+        .collect()
 }
 
 /// The `if:` sentences that are visible now.
@@ -104,8 +110,8 @@ fn explanation(player: &Player) -> Vec<&Span> {
 /// The text that the page shows for a span.
 fn visible_text<'a>(player: &'a Player, span: &'a Span) -> &'a str {
     match span {
-        Span::Run { ask, text } => player.last().number(ask).unwrap_or(text),
-        other => other.words(),
+        Span::Run { ask, text } => player.current_stop().value(ask).unwrap_or(text),
+        other => other.text(),
     }
 }
 
@@ -114,13 +120,13 @@ fn press(player: &mut Player, presses: &str) {
     for press in presses.split(';') {
         let mut parts = press.split('=').map(str::trim);
         let label = parts.next().unwrap();
-        let buttons = &player.screen(player.last()).deeds;
-        let index = buttons.iter().position(|button| plain(&button.label) == label);
+        let buttons = &player.screen(player.current_stop()).buttons;
+        let index = buttons.iter().position(|button| plain_text(&button.label) == label);
         let index = index.unwrap_or_else(|| panic!("there is no button `{label}`"));
-        let names = buttons[index].blanks.iter().map(|input| input.name.clone());
+        let names = buttons[index].inputs.iter().map(|input| input.name.clone());
         let inputs = names.zip(parts.map(str::to_owned)).collect();
-        player.press(&Press::Deed(index, inputs)).unwrap();
-        assert!(player.last().found, "no stop after `{press}`");
+        player.press(&Press::Button(index, inputs)).unwrap();
+        assert!(player.current_stop().is_reached, "no stop after `{press}`");
         super::trace(player);
     }
 }
@@ -130,8 +136,8 @@ fn outcome(player: &Player, check: &Check) -> &'static str {
         "done"
     } else if player.report(&check.id).unwrap().is_missed() {
         "missed"
-    } else if matches!(player.presses().last(), Some(Press::Deed(at, _))
-        if player.last().over_ms > 0 && !player.last().done.contains(at))
+    } else if matches!(player.presses().last(), Some(Press::Button(at, _))
+        if player.current_stop().animation_ms > 0 && !player.current_stop().ticked_buttons.contains(at))
     {
         "refused"
     } else {
@@ -142,8 +148,8 @@ fn outcome(player: &Player, check: &Check) -> &'static str {
 /// The visible text of the screen's paragraphs.
 fn words(player: &Player) -> String {
     player
-        .screen(player.last())
-        .told
+        .screen(player.current_stop())
+        .paragraphs
         .iter()
         .flatten()
         .map(|span| visible_text(player, span))

@@ -68,9 +68,9 @@ impl From<String> for Arg {
 /// Formats a message: `t!(messages, "key")`, `t!(messages, "key", n = 3)`.
 #[macro_export]
 macro_rules! t {
-    ($messages:expr, $key:expr) => { $messages.say($key, &[]) };
+    ($messages:expr, $key:expr) => { $messages.format($key, &[]) };
     ($messages:expr, $key:expr, $($name:ident = $value:expr),+ $(,)?) => {
-        $messages.say($key, &[$((stringify!($name), $crate::i18n::Arg::from($value))),+])
+        $messages.format($key, &[$((stringify!($name), $crate::i18n::Arg::from($value))),+])
     };
 }
 
@@ -92,12 +92,12 @@ impl Messages {
     #[must_use]
     pub fn new(lang: Lang) -> Self {
         // A later message overrides an earlier one with the same id.
-        Self::read(lang, read_ftl(Lang::FIRST) + &read_ftl(lang))
+        Self::parse(lang, read_ftl(Lang::FIRST) + &read_ftl(lang))
     }
 
     /// Parses the content of a Fluent file.
     #[must_use]
-    pub fn read(lang: Lang, text: String) -> Self {
+    pub fn parse(lang: Lang, text: String) -> Self {
         // After a syntax error, the other messages are still usable.
         let resource = match FluentResource::try_new(text) {
             Ok(resource) | Err((resource, _)) => resource,
@@ -118,19 +118,19 @@ impl Messages {
 
     /// Formats a number with the language's thousands separator: `16,384`.
     #[must_use]
-    pub fn number(&self, n: u64) -> String {
+    pub fn format_number(&self, n: u64) -> String {
         group_digits(n, self.lang.thousands())
     }
 
     /// Whether there is such a message.
     #[must_use]
-    pub fn has(&self, key: &str) -> bool {
+    pub fn contains(&self, key: &str) -> bool {
         self.bundle.get_message(key).is_some_and(|m| m.value().is_some())
     }
 
     /// Formats a message. See [`t!`](crate::t).
     #[must_use]
-    pub fn say(&self, key: &str, args: &[(&str, Arg)]) -> String {
+    pub fn format(&self, key: &str, args: &[(&str, Arg)]) -> String {
         let Some(pattern) = self.bundle.get_message(key).and_then(|m| m.value()) else {
             return format!("⟨{key}⟩");
         };
@@ -160,7 +160,7 @@ fn group_digits(n: u64, separator: &str) -> String {
 
 /// Formats milliseconds as seconds, with one decimal unless it is zero: `3.1`, `5`.
 #[must_use]
-pub fn seconds(ms: u64) -> String {
+pub fn format_seconds(ms: u64) -> String {
     if ms % 1000 < 100 {
         return (ms / 1000).to_string();
     }

@@ -14,10 +14,10 @@ use crate::t;
 #[derive(Debug, thiserror::Error)]
 pub enum PasteError<'a> {
     /// The text cannot be parsed.
-    #[error("{}", cluster_summary::trouble(.0.lang(), .1))]
+    #[error("{}", cluster_summary::describe_error(.0.lang(), .1))]
     Malformed(&'a Messages, copied::Trouble),
     /// The text lists no nodes.
-    #[error("{}", .0.say("own-nothing", &[]))]
+    #[error("{}", .0.format("own-nothing", &[]))]
     NoNodes(&'a Messages),
 }
 
@@ -25,10 +25,10 @@ pub enum PasteError<'a> {
 ///
 /// # Errors
 /// The text does not describe a cluster.
-pub fn understood<'a>(messages: &'a Messages, text: &str) -> Result<String, PasteError<'a>> {
+pub fn summarize<'a>(messages: &'a Messages, text: &str) -> Result<String, PasteError<'a>> {
     let Copied { nodes, remarks } =
         copied::find(text).map_err(|error| PasteError::Malformed(messages, error))?;
-    let mut notes = cluster_summary::remarks(messages.lang(), &nodes, &remarks);
+    let mut notes = cluster_summary::describe_remarks(messages.lang(), &nodes, &remarks);
     if nodes.iter().any(|node| Health::of(node) == Health::Pfail) {
         notes.insert(0, t!(messages, "own-suspected"));
     }
@@ -39,7 +39,7 @@ pub fn understood<'a>(messages: &'a Messages, text: &str) -> Result<String, Past
     let replicas = nodes.iter().filter(|node| node.master.is_some()).count();
     let ranges = nodes.iter().flat_map(|node| &node.slots);
     let slots: u64 = ranges.map(|(from, to)| u64::from(to.get() - from.get()) + 1).sum();
-    let (masters, slots) = (nodes.len() - replicas, messages.number(slots));
+    let (masters, slots) = (nodes.len() - replicas, messages.format_number(slots));
     let mut summary =
         t!(messages, "own-found", masters = masters, replicas = replicas, slots = slots);
     let is_down = |node: &&NodePlan| matches!(&node.runs, Runs::Known(known) if known.is_down());
@@ -75,15 +75,15 @@ mod tests {
     fn a_paste_is_summarized_or_its_error_explained() {
         let [en, zh] = [Lang::En, Lang::Zh].map(Messages::new);
         let summary = "3 masters, 3 replicas, 16,384 slots; 7002 is down.";
-        assert_eq!(understood(&en, NODES).unwrap(), summary);
+        assert_eq!(summarize(&en, NODES).unwrap(), summary);
         let summary = "3 个主节点，3 个副本，16384 个槽；其中 1 台停了：7002。";
-        assert_eq!(understood(&zh, NODES).unwrap(), summary);
+        assert_eq!(summarize(&zh, NODES).unwrap(), summary);
         assert_eq!(
-            understood(&en, "cluster_state:ok").unwrap_err().to_string(),
+            summarize(&en, "cluster_state:ok").unwrap_err().to_string(),
             t!(en, "own-nothing")
         );
         let error =
-            understood(&en, &NODES.replace("5461-10922", "5461-10922x")).unwrap_err().to_string();
+            summarize(&en, &NODES.replace("5461-10922", "5461-10922x")).unwrap_err().to_string();
         assert!(error.starts_with("Line 1 cannot be read."), "{error}");
         assert!(error.ends_with("('5461-10922x' is no slot)"), "{error}");
     }
@@ -92,15 +92,15 @@ mod tests {
     fn ignored_and_missing_nodes_are_mentioned() {
         let en = Messages::new(Lang::ALL[0]);
         let ghost =
-            understood(&en, include_str!("../../../core/tests/copied-nodes/ghost.txt")).unwrap();
+            summarize(&en, include_str!("../../../core/tests/copied-nodes/ghost.txt")).unwrap();
         assert!(ghost.starts_with("3 masters, 1 replica, 16,384 slots. Old node IDs"), "{ghost}");
         let part = include_str!("../../../core/tests/copied-nodes/master-not-in-the-text.txt");
-        let error = understood(&en, part).unwrap_err().to_string();
+        let error = summarize(&en, part).unwrap_err().to_string();
         assert!(
             error.starts_with("The master of 10.0.0.4:7000 (line 3) is not in this text."),
             "{error}"
         );
-        let twice = understood(&en, &NODES.repeat(2)).unwrap();
+        let twice = summarize(&en, &NODES.repeat(2)).unwrap();
         assert!(
             twice.contains("2 answers. This is the view of 127.0.70.1:7000, from line 1."),
             "{twice}"

@@ -13,13 +13,13 @@ use crate::{
 
 /// The message id for an id of the core. Dots become dashes.
 #[must_use]
-pub fn key(kind: &str, id: &str) -> String {
+pub fn message_id(kind: &str, id: &str) -> String {
     format!("{kind}-{}", id.replace('.', "-"))
 }
 
 /// Describes a decision in one sentence.
 #[must_use]
-pub fn decision(
+pub fn describe_decision(
     messages: &Messages,
     picture: &Picture,
     actor: Option<HostIdx>,
@@ -34,24 +34,24 @@ pub fn decision(
         ("other", Arg::Text(name(card.other))),
         ("slot", Arg::Text(card.slot.map(|s| s.to_string()).unwrap_or_default())),
     ];
-    messages.say(&key("reason", card.id), &args)
+    messages.format(&message_id("reason", card.id), &args)
 }
 
 /// Describes a record in one sentence.
 #[must_use]
-pub fn record(messages: &Messages, picture: &Picture, record: &Record) -> String {
+pub fn describe_record(messages: &Messages, picture: &Picture, record: &Record) -> String {
     let port = |host: &HostIdx| picture.port(*host).to_string();
     let own_port = || record.host.as_ref().map(port).unwrap_or_default();
     match &record.what {
-        What::Decided(reason) => decision(messages, picture, record.host, &reason.card()),
-        What::Did(action) => act(messages, picture, action),
+        What::Decided(reason) => describe_decision(messages, picture, record.host, &reason.card()),
+        What::Did(action) => describe_action(messages, picture, action),
         What::Client { event, .. } => describe_client_event(messages, picture, event),
         What::Process { up: true } => t!(messages, "happened-started", port = own_port()),
         What::Process { up: false } => t!(messages, "happened-ended", port = own_port()),
         What::Log { line, .. } => format!("{} {line}", own_port()),
         What::Answer(text) => format!("{} {text}", own_port()),
-        What::Violation(invariant, _) if picture.without.is_some() => {
-            t!(messages, "promise-broken", what = promise(messages, *invariant))
+        What::Violation(invariant, _) if picture.disabled_guard.is_some() => {
+            t!(messages, "promise-broken", what = describe_invariant(messages, *invariant))
         }
         What::Violation(_, text) => t!(messages, "violation", what = text.as_str()),
         What::Printed(text) => text.clone(),
@@ -63,19 +63,19 @@ pub fn record(messages: &Messages, picture: &Picture, record: &Record) -> String
 
 /// Describes a guard, given its name in `slotscope-break`.
 #[must_use]
-pub fn rule(messages: &Messages, guard: &str) -> String {
-    messages.say(&format!("rule-{guard}"), &[])
+pub fn describe_guard(messages: &Messages, guard: &str) -> String {
+    messages.format(&format!("rule-{guard}"), &[])
 }
 
 /// Describes an invariant in one sentence.
 #[must_use]
-pub fn promise(messages: &Messages, promise: Invariant) -> String {
-    messages.say(&format!("promise-{}", promise.id()), &[])
+pub fn describe_invariant(messages: &Messages, promise: Invariant) -> String {
+    messages.format(&format!("promise-{}", promise.id()), &[])
 }
 
 /// Describes an action in a few words.
 #[must_use]
-pub fn act(messages: &Messages, picture: &Picture, action: &Action) -> String {
+pub fn describe_action(messages: &Messages, picture: &Picture, action: &Action) -> String {
     let port = |host: &HostIdx| picture.port(*host).to_string();
     match action {
         Action::Kill(host) => t!(messages, "did-kill", port = port(host)),
@@ -131,7 +131,7 @@ pub fn act(messages: &Messages, picture: &Picture, action: &Action) -> String {
         }
         Action::App(_) | Action::PlainApp(..) | Action::AppWith(..) => t!(messages, "did-app"),
         Action::AppEnds(n) => t!(messages, "did-app-ends", n = u64::from(*n) + 1),
-        Action::Manage(args) => job(messages, manager_subcommand(args)),
+        Action::Manage(args) => describe_manager_command(messages, manager_subcommand(args)),
         Action::Type(line) => t!(messages, "did-type", line = line.as_str()),
         Action::Interrupt => t!(messages, "did-interrupt"),
     }
@@ -139,10 +139,10 @@ pub fn act(messages: &Messages, picture: &Picture, action: &Action) -> String {
 
 /// Describes a subcommand of the cluster manager.
 #[must_use]
-pub fn job(messages: &Messages, command: &str) -> String {
-    let key = key("did-manage", command);
-    if messages.has(&key) {
-        messages.say(&key, &[])
+pub fn describe_manager_command(messages: &Messages, command: &str) -> String {
+    let key = message_id("did-manage", command);
+    if messages.contains(&key) {
+        messages.format(&key, &[])
     } else {
         t!(messages, "did-manage", command = command)
     }
@@ -174,10 +174,10 @@ fn describe_client_event(messages: &Messages, picture: &Picture, event: &ClientE
 
 /// Formats a value on a decision card.
 #[must_use]
-pub fn number(messages: &Messages, picture: &Picture, number: Number) -> String {
+pub fn format_card_value(messages: &Messages, picture: &Picture, number: Number) -> String {
     match number {
-        Number::Count(n) | Number::Offset(n) => messages.number(n),
-        Number::Ms(ms) => format!("{} {}", messages.number(ms), t!(messages, "ms")),
+        Number::Count(n) | Number::Offset(n) => messages.format_number(n),
+        Number::Ms(ms) => format!("{} {}", messages.format_number(ms), t!(messages, "ms")),
         Number::Epoch(epoch) => epoch.to_string(),
         Number::Node(id) => picture.name(id),
         Number::Slot(slot) => slot.to_string(),
@@ -210,10 +210,10 @@ mod tests {
             let messages = Messages::new(lang);
             let missing: Vec<String> = kinds
                 .iter()
-                .flat_map(|(kind, ids)| ids.iter().map(|id| key(kind, id)))
-                .chain(GUARDS[1..].iter().map(|guard| key("rule", guard)))
-                .chain(Invariant::ALL.map(|promise| key("promise", promise.id())))
-                .filter(|key| !messages.has(key))
+                .flat_map(|(kind, ids)| ids.iter().map(|id| message_id(kind, id)))
+                .chain(GUARDS[1..].iter().map(|guard| message_id("rule", guard)))
+                .chain(Invariant::ALL.map(|promise| message_id("promise", promise.id())))
+                .filter(|key| !messages.contains(key))
                 .collect();
             assert!(missing.is_empty(), "missing in {}: {missing:?}", lang.id());
         }

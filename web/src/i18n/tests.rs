@@ -141,7 +141,7 @@ fn plural_forms_follow_the_language() {
 
 #[test]
 fn a_missing_key_is_displayed() {
-    assert_eq!(Messages::new(Lang::Zh).say("no-such-key", &[]), "⟨no-such-key⟩");
+    assert_eq!(Messages::new(Lang::Zh).format("no-such-key", &[]), "⟨no-such-key⟩");
 }
 
 #[test]
@@ -153,9 +153,9 @@ fn language_tags_ignore_the_region() {
 
 #[test]
 fn numbers_are_formatted_for_the_language() {
-    assert_eq!(Messages::new(Lang::En).number(16_384), "16,384");
-    assert_eq!(Messages::new(Lang::En).number(999), "999");
-    assert_eq!(Messages::new(Lang::Zh).number(16_384), "16384");
-    assert_eq!(seconds(3149), "3.1");
-    assert_eq!(seconds(5000), "5");
+    assert_eq!(Messages::new(Lang::En).format_number(16_384), "16,384");
+    assert_eq!(Messages::new(Lang::En).format_number(999), "999");
+    assert_eq!(Messages::new(Lang::Zh).format_number(16_384), "16384");
+    assert_eq!(format_seconds(3149), "3.1");
+    assert_eq!(format_seconds(5000), "5");
 }

@@ -34,7 +34,7 @@ impl Addresses {
                 all.push(Address { server, host, port: Some(node.endpoint.port) });
             }
         }
-        for (server, entry) in picture.each().zip(&picture.hosts) {
+        for (server, entry) in picture.all_hosts().zip(&picture.hosts) {
             let Some(name) = entry.runs.own_name() else { continue };
             // Several colons without brackets are an IPv6 address without a port.
             let is_bare = name.contains("::") && !name.contains(']');
@@ -75,7 +75,7 @@ impl Addresses {
     /// host.
     pub(super) fn machines(&self, picture: &Picture) -> Vec<(String, Vec<HostIdx>)> {
         let mut machines: Vec<(String, Vec<HostIdx>)> = Vec::new();
-        for server in picture.here() {
+        for server in picture.present_hosts() {
             let Some(name) = self.machine(server) else { continue };
             match machines.iter_mut().find(|(known, _)| known == name) {
                 Some((_, servers)) => servers.push(server),
@@ -122,19 +122,20 @@ mod tests {
             format!("{} {at} {role} 0 0 {} connected {slots}\n", id(n), machine + 1)
         };
         let mut page = Page::new(Settings::default(), 42).unwrap();
-        page.update(Msg::Went("#/lab".into()));
-        page.update(Msg::Form(FormMsg::Opened(FormKind::Own)));
-        page.update(Msg::Form(FormMsg::Filled(0, (0..6).map(line).collect())));
-        page.update(Msg::Form(FormMsg::Done));
+        page.update(Msg::UrlChanged("#/lab".into()));
+        page.update(Msg::Form(FormMsg::Open(FormKind::PastedCluster)));
+        page.update(Msg::Form(FormMsg::SetField(0, (0..6).map(line).collect())));
+        page.update(Msg::Form(FormMsg::Submit));
         page
     }
 
     fn reopen_from_link(page: &mut Page) -> Page {
-        let Some(Cmd::CopyLink(link)) = page.update(Msg::Shared(ShareScope::Run)).pop() else {
+        let Some(Cmd::CopyLink(link)) = page.update(Msg::ShareConfirmed(ShareScope::Run)).pop()
+        else {
             panic!("no link")
         };
         let mut other = Page::new(Settings::default(), 1).unwrap();
-        other.update(Msg::Went(link));
+        other.update(Msg::UrlChanged(link));
         other
     }
 
@@ -143,18 +144,18 @@ mod tests {
     }
 
     fn enter(page: &mut Page, line: &str) -> Option<Action> {
-        page.update(Msg::Console(ConsoleMsg::Ready(line.into())));
+        page.update(Msg::Console(ConsoleMsg::Run(line.into())));
         page.run.sim.world().journal().last().map(|entry| entry.action.clone())
     }
 
     #[test]
     fn servers_that_share_an_address_die_together() {
         for mut page in [pasted(0), pasted(10), reopen_from_link(&mut pasted(0))] {
-            page.update(Msg::NodeChosen(host_with_id(&page, "5")));
-            page.update(Msg::Form(FormMsg::Opened(FormKind::Machine)));
+            page.update(Msg::NodeClicked(host_with_id(&page, "5")));
+            page.update(Msg::Form(FormMsg::Open(FormKind::Machine)));
             assert_eq!(page.run.form.as_ref().unwrap().values, ["10.0.0.2"]);
-            page.update(Msg::Form(FormMsg::Done));
-            let dead = page.run.picture.here().filter(|at| !page.run.picture.is_up(*at));
+            page.update(Msg::Form(FormMsg::Submit));
+            let dead = page.run.picture.present_hosts().filter(|at| !page.run.picture.is_up(*at));
             assert_eq!(
                 dead.collect::<Vec<_>>(),
                 [host_with_id(&page, "2"), host_with_id(&page, "5")]
@@ -169,7 +170,7 @@ mod tests {
         {
             // An unknown address must not fall back to another server.
             assert_eq!(enter(&mut page, "redis-cli -h 10.0.0.9 -p 6379 PING"), None);
-            assert_eq!(page.console.trouble, Some(ConsoleError::NoSuchAddress));
+            assert_eq!(page.console.error, Some(ConsoleError::NoSuchAddress));
             let ping =
                 |digit| Some(Action::Command(host_with_id(&page, digit), vec!["PING".into()]));
             let (first, fifth) = (ping("1"), ping("5"));

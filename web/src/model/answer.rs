@@ -14,17 +14,17 @@ use super::Run;
 
 /// An answer.
 #[derive(Clone, Debug)]
-pub enum Answer<'p> {
+pub enum WhyAnswer<'p> {
     /// An earlier decision, possibly of another node.
     Past(&'p Record),
     /// The current reason of this node.
     Now(HostIdx, Reason),
 }
 
-impl Answer<'_> {
+impl WhyAnswer<'_> {
     /// The node that decided, its reason, and the time.
     #[must_use]
-    pub fn decided(&self, now: Instant) -> Option<(HostIdx, &Reason, Instant)> {
+    pub fn decision(&self, now: Instant) -> Option<(HostIdx, &Reason, Instant)> {
         match self {
             Self::Past(Record { host, what: What::Decided(reason), at, .. }) => {
                 Some(((*host)?, reason, *at))
@@ -38,12 +38,12 @@ impl Answer<'_> {
 impl Run {
     /// A node's answer to a question; `None` while the node is not running.
     #[must_use]
-    pub fn answer(&self, host: HostIdx, why: Why) -> Option<Answer<'_>> {
+    pub fn answer(&self, host: HostIdx, why: Why) -> Option<WhyAnswer<'_>> {
         let now = self.sim.world().why(host, why)?;
         let is_master_healthy =
             matches!(now, Reason::ElectionWaits(ElectionWait::MasterNotFail { pfail: false, .. }));
         let past = if is_master_healthy { self.lost_election(host) } else { None };
-        Some(past.map_or(Answer::Now(host, now), Answer::Past))
+        Some(past.map_or(WhyAnswer::Now(host, now), WhyAnswer::Past))
     }
 
     /// The record that ended the last election that this replica could have won.
@@ -103,7 +103,7 @@ mod tests {
     use super::*;
     use crate::{
         model::{Msg, Page, Settings},
-        source::sim::{Sim, lab_plan_of},
+        source::sim::{Sim, sized_lab_plan},
     };
 
     fn command(words: &str) -> Vec<String> {
@@ -112,24 +112,24 @@ mod tests {
 
     /// A cluster with `replicas` replicas per master, in which the actions were applied at 6 s.
     fn after(replicas: u16, actions: &[Action]) -> Page {
-        let mut sim = Sim::new(lab_plan_of(33, 3, replicas)).unwrap();
+        let mut sim = Sim::new(sized_lab_plan(33, 3, replicas)).unwrap();
         sim.seek(Instant::from_millis(6000));
         actions.iter().for_each(|entry| sim.act(entry.clone()));
         sim.seek(Instant::from_millis(25_000));
         let mut page = Page::new(Settings::default(), 1).unwrap();
-        page.show(sim);
+        page.replace_run(sim);
         page
     }
 
     /// The id of the card that answers the question, and the change that would alter the answer.
     fn ask(page: &mut Page, host: HostIdx) -> (&'static str, Option<Change>) {
-        page.update(Msg::Asked(host, Why::NotElected));
-        while page.run.turning.looks() {
+        page.update(Msg::AskWhy(host, Why::NotElected));
+        while page.run.counterfactual.is_running() {
             page.frame(0.0, 0.0, 0.0, || true);
         }
         let answer = page.run.answer(host, Why::NotElected).unwrap();
-        let (_, reason, _) = answer.decided(page.now()).unwrap();
-        (reason.card().id, page.run.turning.found().map(|found| found.change.clone()))
+        let (_, reason, _) = answer.decision(page.now()).unwrap();
+        (reason.card().id, page.run.counterfactual.found().map(|found| found.change.clone()))
     }
 
     /// Two replicas of different masters request votes at the same moment. The loser's answer says

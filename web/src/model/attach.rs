@@ -7,7 +7,7 @@ use slotscope_core::sim::{Plan, pasted};
 
 use super::{Cmd, Page, Route};
 use crate::{
-    scene::{self, Details},
+    scene::{self, LayerData},
     source::{
         history::History,
         report::{LiveCluster, Report},
@@ -30,11 +30,11 @@ const TICK_MS: f64 = 250.0;
 pub enum AttachState {
     /// The first request has no answer yet.
     #[default]
-    Asked,
+    Connecting,
     /// There has never been an answer.
     Absent,
     /// Reports are arriving.
-    Here,
+    Connected,
     /// Reports have stopped.
     Lost,
 }
@@ -43,9 +43,9 @@ pub enum AttachState {
 #[derive(Clone, Debug, Default)]
 pub struct Attached {
     /// The latest report.
-    pub living: LiveCluster,
+    pub cluster: LiveCluster,
     /// The state of the connection.
-    pub bridge: AttachState,
+    pub connection: AttachState,
     /// The screen time of the current frame.
     clock_ms: f64,
     /// The screen time at which the latest report arrived.
@@ -56,20 +56,22 @@ pub struct Attached {
 
 impl Attached {
     /// Starts polling, unless it has started already.
-    pub(super) fn listen(&mut self) -> Vec<Cmd> {
+    pub(super) fn start_polling(&mut self) -> Vec<Cmd> {
         if core::mem::replace(&mut self.is_polling, true) {
             return Vec::new();
         }
-        vec![Cmd::Listen { since: 0, after_ms: 0 }]
+        vec![Cmd::PollLiveCluster { since: 0, after_ms: 0 }]
     }
 
     /// Advances the screen time. Returns true if the displayed ages need an update.
-    pub(super) fn pass(&mut self, screen_ms: f64, since_refresh_ms: f64) -> bool {
+    pub(super) fn tick(&mut self, screen_ms: f64, since_refresh_ms: f64) -> bool {
         self.clock_ms = screen_ms;
-        if self.bridge == AttachState::Here && screen_ms - self.received_at_ms > TIMEOUT_MS {
-            self.bridge = AttachState::Lost;
+        if self.connection == AttachState::Connected && screen_ms - self.received_at_ms > TIMEOUT_MS
+        {
+            self.connection = AttachState::Lost;
         }
-        since_refresh_ms > TICK_MS && matches!(self.bridge, AttachState::Here | AttachState::Lost)
+        since_refresh_ms > TICK_MS
+            && matches!(self.connection, AttachState::Connected | AttachState::Lost)
     }
 
     /// The current age of a timestamp in the report.
@@ -81,13 +83,13 @@ impl Attached {
             reason = "a time, and not a long one"
         )]
         let since = (self.clock_ms - self.received_at_ms).max(0.0) as u64;
-        self.living.report.now_ms.saturating_sub(at_ms) + since
+        self.cluster.report.now_ms.saturating_sub(at_ms) + since
     }
 }
 
 impl Page {
     /// Handles the result of a poll, and schedules the next one.
-    pub(super) fn heard(&mut self, report: Option<Report>) -> Vec<Cmd> {
+    pub(super) fn on_live_report(&mut self, report: Option<Report>) -> Vec<Cmd> {
         if self.route != Route::Attach {
             self.attached.is_polling = false;
             return Vec::new();
@@ -95,40 +97,43 @@ impl Page {
         let attached = &mut self.attached;
         let after_ms = if let Some(report) = report {
             attached.received_at_ms = attached.clock_ms;
-            attached.bridge = AttachState::Here;
-            self.run.picture = attached.living.take(report);
+            attached.connection = AttachState::Connected;
+            self.run.picture = attached.cluster.update(report);
             self.build_live_scene();
             0
         } else {
-            let was_connected = matches!(attached.bridge, AttachState::Here | AttachState::Lost);
-            attached.bridge = if was_connected { AttachState::Lost } else { AttachState::Absent };
+            let was_connected =
+                matches!(attached.connection, AttachState::Connected | AttachState::Lost);
+            attached.connection =
+                if was_connected { AttachState::Lost } else { AttachState::Absent };
             if was_connected { RETRY_MS } else { SLOW_RETRY_MS }
         };
-        vec![Cmd::Listen { since: self.attached.living.report.turn, after_ms }]
+        vec![Cmd::PollLiveCluster { since: self.attached.cluster.report.turn, after_ms }]
     }
 
     /// Draws the latest report again.
-    pub(super) fn look_at_living(&mut self) {
-        let report = core::mem::take(&mut self.attached.living.report);
-        self.run.picture = self.attached.living.take(report);
+    pub(super) fn refresh_live_cluster(&mut self) {
+        let report = core::mem::take(&mut self.attached.cluster.report);
+        self.run.picture = self.attached.cluster.update(report);
         self.build_live_scene();
     }
 
     fn build_live_scene(&mut self) {
         let frame = self.settings.frame(true);
-        self.run.scene = scene::build(&self.run.picture, &History::default(), self.run.eyes, frame);
-        self.run.scene.believe(&self.run.picture);
-        self.run.details = Details::default();
+        self.run.scene =
+            scene::build(&self.run.picture, &History::default(), self.run.observer, frame);
+        self.run.scene.apply_viewpoint(&self.run.picture);
+        self.run.details = LayerData::default();
     }
 
     /// Opens a simulated copy of the live cluster in the Lab.
-    pub(super) fn copy_living(&mut self) -> Vec<Cmd> {
-        self.attached.living.newest().clone_into(&mut self.pasted);
-        match pasted(&self.pasted) {
+    pub(super) fn simulate_live_cluster(&mut self) -> Vec<Cmd> {
+        self.attached.cluster.latest_cluster_nodes().clone_into(&mut self.pasted_nodes);
+        match pasted(&self.pasted_nodes) {
             Ok(nodes) if !nodes.is_empty() => {
                 let seed = self.run.sim.world().plan().seed;
-                self.begin(Plan { nodes, ..lab_plan(seed) });
-                vec![Cmd::Address(Route::Lab { run: None }.fragment())]
+                self.start_run(Plan { nodes, ..lab_plan(seed) });
+                vec![Cmd::Navigate(Route::Lab { run: None }.fragment())]
             }
             _ => Vec::new(),
         }

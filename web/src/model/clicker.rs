@@ -17,32 +17,32 @@ use crate::{
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum NextPress {
     /// Play until this time.
-    News(Instant),
+    PlayUntil(Instant),
     /// Apply this action, because nothing else would happen.
-    Deed(Action),
+    Apply(Action),
 }
 
 impl Page {
     /// Whether the Lab is shown in projector mode.
     #[must_use]
-    pub const fn is_on_wall(&self) -> bool {
-        self.settings.on_wall() && matches!(self.route, Route::Lab { .. })
+    pub const fn is_lab_projected(&self) -> bool {
+        self.settings.is_projected() && matches!(self.route, Route::Lab { .. })
     }
 
     /// Decides what the next press does, once playback is paused. It simulates a copy: if the run
     /// itself had a future, the next action would create a branch.
-    pub(super) fn look_ahead(&mut self) {
-        if !self.is_on_wall() || self.play.playing || self.run.coming.is_some() {
+    pub(super) fn plan_next_press(&mut self) {
+        if !self.is_lab_projected() || self.playback.playing || self.run.next_press.is_some() {
             return;
         }
         let now = self.run.sim.now();
-        if !self.run.stops.contains(&now) {
-            self.run.stops.push(now);
+        if !self.run.clicker_stops.contains(&now) {
+            self.run.clicker_stops.push(now);
         }
         // After going back, the known stops are replayed before any new action.
-        let later = self.run.stops.iter().filter(|at| **at > now).min().copied();
+        let later = self.run.clicker_stops.iter().filter(|at| **at > now).min().copied();
         if let Some(later) = later.filter(|later| *later <= self.run.sim.end()) {
-            self.run.coming = Some(NextPress::News(later));
+            self.run.next_press = Some(NextPress::PlayUntil(later));
             return;
         }
         let mut ahead = self.run.sim.clone();
@@ -52,24 +52,25 @@ impl Page {
         let served = marks().find(|mark| mark.kind == MarkKind::Serving).map(|mark| mark.at);
         let known = self.run.sim.has_future().then(|| self.run.sim.end());
         let next = next_event.or(known).or_else(|| convergence_time(ahead).max(served));
-        self.run.coming =
-            Some(next.map_or_else(|| NextPress::Deed(self.next_clicker_action()), NextPress::News));
+        self.run.next_press = Some(
+            next.map_or_else(|| NextPress::Apply(self.next_clicker_action()), NextPress::PlayUntil),
+        );
     }
 
     /// Handles the forward key.
-    pub(super) fn click_on(&mut self) {
+    pub(super) fn clicker_forward(&mut self) {
         // A second press skips the wait.
-        if let Some(until) = self.play.until.take() {
-            return self.stop_at(until);
+        if let Some(until) = self.playback.until.take() {
+            return self.pause_at(until);
         }
-        self.play.playing = false;
-        self.look_ahead();
-        match self.run.coming.take() {
-            Some(NextPress::News(at)) => {
-                self.play.until = Some(at);
-                self.play.playing = true;
+        self.playback.playing = false;
+        self.plan_next_press();
+        match self.run.next_press.take() {
+            Some(NextPress::PlayUntil(at)) => {
+                self.playback.until = Some(at);
+                self.playback.playing = true;
             }
-            Some(NextPress::Deed(action)) => {
+            Some(NextPress::Apply(action)) => {
                 // The action gets its own instant, so that the back key can return to before it.
                 self.run.sim.seek(self.run.sim.now().plus_ms(1));
                 self.act(action);
@@ -79,23 +80,23 @@ impl Page {
     }
 
     /// Handles the back key: returns to the previous stop.
-    pub(super) fn click_back(&mut self) {
+    pub(super) fn clicker_back(&mut self) {
         let now = self.run.sim.now();
-        if let Some(before) = self.run.stops.iter().filter(|at| **at < now).max().copied() {
-            self.stop_at(before);
+        if let Some(before) = self.run.clicker_stops.iter().filter(|at| **at < now).max().copied() {
+            self.pause_at(before);
         }
     }
 
     /// Repairs a fault if there is one, or else kills a master that has a replica.
     fn next_clicker_action(&self) -> Action {
         let picture = &self.run.picture;
-        if let Some(stopped) = picture.here().find(|host| !picture.is_up(*host)) {
+        if let Some(stopped) = picture.present_hosts().find(|host| !picture.is_up(*host)) {
             return Action::Restart(stopped);
         }
-        if !picture.cuts.is_empty() || !picture.wall.is_empty() {
+        if !picture.cuts.is_empty() || !picture.partition.is_empty() {
             return Action::Heal;
         }
-        let nodes = || self.run.scene.nodes.iter().filter(|node| !node.gone);
+        let nodes = || self.run.scene.nodes.iter().filter(|node| !node.is_removed);
         let has_replica = |host: HostIdx| nodes().any(|node| node.master == Some(host));
         let master = |host: &HostIdx| nodes().any(|n| n.host == *host && n.role == Role::Voter);
         let chosen = self.run.selected.filter(master);
@@ -105,11 +106,11 @@ impl Page {
     }
 
     /// Pauses if playback has reached its target time, and returns whether it has.
-    pub(super) fn arrived_at_news(&mut self) -> bool {
-        let has_arrived = self.play.until.is_some_and(|until| self.run.sim.now() >= until);
+    pub(super) fn pause_if_at_target(&mut self) -> bool {
+        let has_arrived = self.playback.until.is_some_and(|until| self.run.sim.now() >= until);
         if has_arrived {
-            self.clock(ClockMsg::To(self.run.sim.now()));
-            self.look_ahead();
+            self.update_clock(ClockMsg::To(self.run.sim.now()));
+            self.plan_next_press();
         }
         has_arrived
     }
@@ -120,7 +121,7 @@ impl Page {
 fn convergence_time(mut ahead: Sim) -> Option<Instant> {
     let now = ahead.now();
     let has_converged = |sim: &Sim| {
-        let picture = Picture::of(sim.world());
+        let picture = Picture::from_world(sim.world());
         let is_healthy = |view: &Snapshot| {
             view.serving.ok
                 && matches!(view.repl.link, MasterLink::None | MasterLink::Up)

@@ -9,9 +9,9 @@ use slotscope_core::{
     slot::{Slot, checksum, hashed_part, key_slot},
 };
 
-use super::{ConsoleMsg, Run, act::address, addresses::Addresses};
+use super::{ConsoleMsg, Run, addresses::Addresses, quick_actions::address};
 use crate::{
-    scene::{id_of, redirected},
+    scene::{id_of, parse_redirection},
     source::picture::Picture,
 };
 
@@ -26,11 +26,11 @@ pub struct Console {
     /// The line.
     pub line: String,
     /// Whether redirections are followed (`redis-cli -c`).
-    pub follows: bool,
+    pub follows_redirects: bool,
     /// Why the last line could not be sent.
-    pub trouble: Option<ConsoleError>,
+    pub error: Option<ConsoleError>,
     /// The possible completions of the last word.
-    pub offers: Vec<String>,
+    pub completions: Vec<String>,
     history: Vec<String>,
     /// How many lines back the up arrow has gone.
     back: usize,
@@ -93,7 +93,7 @@ struct Line {
 impl Console {
     /// The slot of the line's first key, if the command has a key.
     #[must_use]
-    pub fn needle(&self) -> Option<KeyLocation> {
+    pub fn key_location(&self) -> Option<KeyLocation> {
         let line = parse_line(&self.line).ok()?;
         let words: Vec<&[u8]> = line.words.iter().map(String::as_bytes).collect();
         let key = line.words.get(command::first_key(&words)?)?.as_bytes();
@@ -125,25 +125,25 @@ impl Console {
         pasted: &str,
     ) -> Option<ConsoleEvent> {
         match msg {
-            ConsoleMsg::Opened => return Some(ConsoleEvent::Opened),
-            ConsoleMsg::Typed(line) => {
+            ConsoleMsg::Open => return Some(ConsoleEvent::Opened),
+            ConsoleMsg::Input(line) => {
                 self.line = line;
-                self.trouble = None;
-                self.offers.clear();
+                self.error = None;
+                self.completions.clear();
             }
             ConsoleMsg::Complete => {
                 let (line, offers) = complete(&self.line, &run.picture);
-                (self.line, self.offers) = (line, offers);
+                (self.line, self.completions) = (line, offers);
                 return Some(ConsoleEvent::Edited);
             }
-            ConsoleMsg::Interrupted => {
+            ConsoleMsg::Interrupt => {
                 self.line.clear();
                 if run.picture.terminal != Terminal::Free {
                     run.act(vec![Action::Interrupt]);
                     return Some(ConsoleEvent::Interrupted);
                 }
             }
-            ConsoleMsg::Piece(piece) => {
+            ConsoleMsg::Append(piece) => {
                 let line = &mut self.line;
                 let word = piece.chars().all(char::is_alphabetic);
                 if word && !line.is_empty() && !line.ends_with(' ') {
@@ -157,9 +157,9 @@ impl Console {
             }
             ConsoleMsg::Earlier => self.recall(self.back + 1),
             ConsoleMsg::Later => self.recall(self.back.saturating_sub(1)),
-            ConsoleMsg::FollowFlipped => self.follows ^= true,
-            ConsoleMsg::Entered => return self.submit(run, pasted),
-            ConsoleMsg::Ready(line) => {
+            ConsoleMsg::ToggleFollowRedirects => self.follows_redirects ^= true,
+            ConsoleMsg::Submit => return self.submit(run, pasted),
+            ConsoleMsg::Run(line) => {
                 self.line = line;
                 return self.submit(run, pasted);
             }
@@ -169,7 +169,7 @@ impl Console {
 
     fn submit(&mut self, run: &mut Run, pasted: &str) -> Option<ConsoleEvent> {
         let line = core::mem::take(&mut self.line);
-        self.offers.clear();
+        self.completions.clear();
         if run.picture.terminal == Terminal::Asks {
             run.act(vec![Action::Type(line)]);
             return Some(ConsoleEvent::Answered);
@@ -180,12 +180,12 @@ impl Console {
         self.push_history(line.trim());
         match parse_line(&substitute_node_ids(&line, &run.picture)) {
             Err(trouble) => {
-                self.trouble = Some(trouble);
+                self.error = Some(trouble);
                 self.line = line;
                 Some(ConsoleEvent::Executed { needs_time: false })
             }
             Ok(parsed) => {
-                self.trouble = None;
+                self.error = None;
                 self.execute(&parsed, run, pasted);
                 Some(ConsoleEvent::Executed { needs_time: parsed.is_manager })
             }
@@ -196,7 +196,7 @@ impl Console {
         if let Some(port) = line.server_port {
             match run.picture.by_port(port) {
                 Some(host) if run.picture.is_up(host) => {
-                    self.trouble = Some(ConsoleError::PortTaken);
+                    self.error = Some(ConsoleError::PortTaken);
                 }
                 Some(host) => run.act(vec![Action::Restart(host)]),
                 None => run.act(vec![Action::Add(port)]),
@@ -226,16 +226,16 @@ impl Console {
         if own.is_some() {
             run.selected = own;
         } else if host.is_some_and(|host| !addresses.is_local(host)) {
-            self.trouble = Some(ConsoleError::NoSuchAddress);
+            self.error = Some(ConsoleError::NoSuchAddress);
             return;
         } else if let Some(port) = line.port {
             let Some(host) = run.picture.by_port(port) else {
-                self.trouble = Some(ConsoleError::NoSuchPort);
+                self.error = Some(ConsoleError::NoSuchPort);
                 return;
             };
             run.selected = Some(host);
         }
-        self.follows = line.follows.unwrap_or(self.follows);
+        self.follows_redirects = line.follows.unwrap_or(self.follows_redirects);
         let Some(mut to) = run.console_node() else { return };
         if line.words.is_empty() {
             return;
@@ -243,8 +243,11 @@ impl Console {
         for _ in 0..=REDIRECTIONS_MAX {
             let before = run.sim.world().next_seq();
             run.act(vec![Action::Command(to, line.words.clone())]);
-            let redirection = run.answer_since(before).and_then(|answer| redirected(&answer));
-            let Some((is_ask, port)) = redirection.filter(|_| self.follows) else { return };
+            let redirection =
+                run.answer_since(before).and_then(|answer| parse_redirection(&answer));
+            let Some((is_ask, port)) = redirection.filter(|_| self.follows_redirects) else {
+                return;
+            };
             let Some(next) = run.picture.by_port(port) else { return };
             to = next;
             run.selected = Some(to);
@@ -404,7 +407,7 @@ fn complete(line: &str, picture: &Picture) -> (String, Vec<String>) {
     let words: Vec<&str> = before.split_whitespace().collect();
     let begins = |word: &&str| word.to_ascii_lowercase().starts_with(&start.to_ascii_lowercase());
     let is_cli = words.first().is_some_and(|word| CLIENTS.contains(word));
-    let ports = || picture.here().map(|at| picture.port(at).to_string());
+    let ports = || picture.present_hosts().map(|at| picture.port(at).to_string());
     let is_id = words.iter().any(|word| {
         [
             "replicate",
@@ -433,7 +436,7 @@ fn complete(line: &str, picture: &Picture) -> (String, Vec<String>) {
         ports().filter(|port| port.starts_with(start)).collect()
     } else if is_cli && words.contains(&"--cluster") {
         picture
-            .here()
+            .present_hosts()
             .map(|at| address(picture.port(at)))
             .filter(|a| a.starts_with(start))
             .collect()
@@ -526,7 +529,8 @@ mod tests {
 
     #[test]
     fn the_key_location_shows_tag_checksum_and_slot() {
-        let needle = |line: &str| Console { line: line.into(), ..Console::default() }.needle();
+        let needle =
+            |line: &str| Console { line: line.into(), ..Console::default() }.key_location();
         let foo = needle("get foo").unwrap();
         assert_eq!((foo.crc, foo.slot.get()), (0xAF96, 12182));
         assert_eq!(foo.key, ["", "foo", ""]);

@@ -15,7 +15,7 @@ const EVENTS_PER_STEP: u32 = 256;
 #[derive(Clone, Debug, Default)]
 pub struct CounterfactualSearch {
     /// The branch and the question that the search is for.
-    asked: Option<(u32, WhyQuestion)>,
+    subject: Option<(u32, WhyQuestion)>,
     /// The time at which the question was answered. The answer may differ at another time.
     at: Instant,
     search: Option<Search>,
@@ -24,7 +24,7 @@ pub struct CounterfactualSearch {
 impl CounterfactualSearch {
     /// Whether the search is still running.
     #[must_use]
-    pub fn looks(&self) -> bool {
+    pub fn is_running(&self) -> bool {
         self.search.as_ref().is_some_and(|search| !search.is_over())
     }
 
@@ -45,7 +45,7 @@ impl CounterfactualSearch {
     }
 
     /// Continues within the frame budget. Returns true if the search has just finished.
-    pub(super) fn look_on(&mut self, mut has_time: impl FnMut() -> bool) -> bool {
+    pub(super) fn advance(&mut self, mut has_time: impl FnMut() -> bool) -> bool {
         let Some(search) = self.search.as_mut().filter(|search| !search.is_over()) else {
             return false;
         };
@@ -59,10 +59,10 @@ impl CounterfactualSearch {
 impl Run {
     /// Starts a search if another card was opened, or if a question is now asked at another time.
     pub(super) fn update_counterfactual(&mut self, card: Option<WhyQuestion>, is_playing: bool) {
-        let asked = card.map(|card| (self.branches.here.id, card));
+        let asked = card.map(|card| (self.branches.current.id, card));
         let now = self.sim.now();
         let changes = matches!(card, Some(WhyQuestion::Question(..))) && !is_playing;
-        if asked == self.turning.asked && (!changes || self.turning.at == now) {
+        if asked == self.counterfactual.subject && (!changes || self.counterfactual.at == now) {
             return;
         }
         let world = self.sim.world();
@@ -73,12 +73,12 @@ impl Run {
             }
             Some(WhyQuestion::Question(host, why)) => {
                 let answer = self.answer(host, why);
-                let decided = answer.as_ref().and_then(|answer| answer.decided(now));
+                let decided = answer.as_ref().and_then(|answer| answer.decision(now));
                 decided.and_then(|(host, decided, at)| Search::new(world, host, decided, at))
             }
-            Some(WhyQuestion::Loss(..) | WhyQuestion::Gone) | None => None,
+            Some(WhyQuestion::LostWrite(..) | WhyQuestion::Obsolete) | None => None,
         };
-        self.turning = CounterfactualSearch { asked, at: now, search };
+        self.counterfactual = CounterfactualSearch { subject: asked, at: now, search };
     }
 }
 
@@ -96,25 +96,25 @@ mod tests {
     #[test]
     fn a_counterfactual_opens_in_a_new_branch() {
         let mut page = Page::new(Settings::default(), 42).unwrap();
-        page.update(Msg::Went("#/lab".into()));
-        page.stop_at(Instant::from_millis(6000));
-        page.update(Msg::Asked(HostIdx(5), Why::NotElected));
-        while page.run.turning.looks() {
+        page.update(Msg::UrlChanged("#/lab".into()));
+        page.pause_at(Instant::from_millis(6000));
+        page.update(Msg::AskWhy(HostIdx(5), Why::NotElected));
+        while page.run.counterfactual.is_running() {
             page.frame(0.0, 0.0, 0.0, || true);
         }
-        let counterfactual = page.run.turning.found().unwrap().clone();
+        let counterfactual = page.run.counterfactual.found().unwrap().clone();
         let failover = ["CLUSTER", "FAILOVER"].map(String::from).to_vec();
         assert!(matches!(&counterfactual.change, Change::Also(entry)
             if entry.action == Action::Command(HostIdx(5), failover)));
-        page.update(Msg::Turned);
+        page.update(Msg::OpenCounterfactual);
         assert_eq!(
-            (page.run.sim.now(), page.run.asked),
+            (page.run.sim.now(), page.run.question),
             (counterfactual.at, Some(WhyQuestion::Record(counterfactual.seq)))
         );
-        assert!(page.run.turning.found().is_none() && !page.run.turning.looks());
+        assert!(page.run.counterfactual.found().is_none() && !page.run.counterfactual.is_running());
         // The original branch still has its question open.
         let first = page.run.branches.others[0].origin.id;
-        page.update(Msg::BranchChosen(first));
-        assert_eq!(page.run.asked, Some(WhyQuestion::Question(HostIdx(5), Why::NotElected)));
+        page.update(Msg::SelectBranch(first));
+        assert_eq!(page.run.question, Some(WhyQuestion::Question(HostIdx(5), Why::NotElected)));
     }
 }

@@ -24,11 +24,11 @@ impl Page {
     /// The time span of the diagram: the zoomed part of the timeline, or else the last failover, or
     /// else the whole run.
     #[must_use]
-    pub fn drawn_span(&self) -> (Instant, Instant) {
+    pub fn diagram_span(&self) -> (Instant, Instant) {
         let now = self.run.picture.now;
-        let (from, to) = self.play.window(now, self.run.sim.end());
+        let (from, to) = self.playback.window(now, self.run.sim.end());
         let visible = (Instant::from_millis(from), Instant::from_millis(to).min(now));
-        let is_zoomed = self.play.zoom_s != 0;
+        let is_zoomed = self.playback.zoom_s != 0;
         let failover = diagram::last_failover(self.run.sim.history(), now).filter(|_| !is_zoomed);
         failover.unwrap_or(visible)
     }
@@ -36,12 +36,12 @@ impl Page {
     /// The sequence diagram, as SVG.
     #[must_use]
     pub fn diagram(&self, messages: &Messages) -> String {
-        let span = self.drawn_span();
+        let span = self.diagram_span();
         // The diagram needs the roles that the servers had at its start.
         let mut at_start = self.run.sim.clone();
         at_start.seek(span.0);
-        let hosts: Vec<_> = self.run.picture.each().collect();
-        let sequence = SequenceDiagram::of(self.run.sim.history(), span, &hosts);
+        let hosts: Vec<_> = self.run.picture.all_hosts().collect();
+        let sequence = SequenceDiagram::new(self.run.sim.history(), span, &hosts);
         diagram::draw(
             self.run.sim.history(),
             sequence,

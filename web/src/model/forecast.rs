@@ -16,23 +16,23 @@ const EVENTS_PER_STEP: u32 = 256;
 #[derive(Clone, Debug, Default)]
 pub struct Forecast {
     /// The branch and the question that the forecasts are for.
-    asked: Option<(u32, WhyQuestion)>,
+    subject: Option<(u32, WhyQuestion)>,
     /// The forecast if nobody intervenes.
-    pub alone: Option<Forecaster>,
+    pub unrepaired: Option<Forecaster>,
     /// The forecast if every fault is repaired immediately.
-    pub helped: Option<Forecaster>,
+    pub repaired: Option<Forecaster>,
 }
 
 impl Forecast {
     /// Whether a forecast is still running.
     #[must_use]
-    pub fn looks(&self) -> bool {
-        self.alone.iter().chain(&self.helped).any(|forecaster| !forecaster.is_over())
+    pub fn is_running(&self) -> bool {
+        self.unrepaired.iter().chain(&self.repaired).any(|forecaster| !forecaster.is_over())
     }
 
     /// Continues within the frame budget. Returns true if a forecast has just finished.
-    pub(super) fn look_on(&mut self, mut has_time: impl FnMut() -> bool) -> bool {
-        let mut ahead = self.alone.iter_mut().chain(&mut self.helped);
+    pub(super) fn advance(&mut self, mut has_time: impl FnMut() -> bool) -> bool {
+        let mut ahead = self.unrepaired.iter_mut().chain(&mut self.repaired);
         let Some(forecaster) = ahead.find(|forecaster| !forecaster.is_over()) else { return false };
         while has_time() && !forecaster.is_over() {
             forecaster.go_on(EVENTS_PER_STEP);
@@ -44,11 +44,11 @@ impl Forecast {
 impl Run {
     /// Starts the forecasts if a card about a bad outcome was opened.
     pub(super) fn update_forecast(&mut self, card: Option<WhyQuestion>) {
-        let asked = card.map(|card| (self.branches.here.id, card));
+        let asked = card.map(|card| (self.branches.current.id, card));
         // A write that was safe when the card opened may be lost by now.
         let may_change =
-            self.forecast.alone.is_none() && matches!(card, Some(WhyQuestion::Loss(..)));
-        if asked == self.forecast.asked && !may_change {
+            self.forecast.unrepaired.is_none() && matches!(card, Some(WhyQuestion::LostWrite(..)));
+        if asked == self.forecast.subject && !may_change {
             return;
         }
         let target = card.and_then(|card| self.forecast_target(card));
@@ -57,15 +57,16 @@ impl Run {
             let is_needed = !helped || matches!(target, ForecastTarget::Write(..));
             is_needed.then(|| Forecaster::new(self.sim.world(), target, between, helped))
         };
-        self.forecast = Forecast { asked, alone: start(false), helped: start(true) };
+        self.forecast =
+            Forecast { subject: asked, unrepaired: start(false), repaired: start(true) };
     }
 
     /// The bad outcome on a card, and the time span in which it was decided.
     fn forecast_target(&self, card: WhyQuestion) -> Option<(ForecastTarget, (Instant, Instant))> {
         let history = self.sim.history();
         let (app, write) = match card {
-            WhyQuestion::Loss(app, write) => (app, write),
-            WhyQuestion::Gone => return None,
+            WhyQuestion::LostWrite(app, write) => (app, write),
+            WhyQuestion::Obsolete => return None,
             WhyQuestion::Question(host, why) => {
                 let answer = self.sim.world().why(host, why);
                 let failed = answer.is_some_and(|reason| has_failed(&reason));
@@ -80,8 +81,8 @@ impl Run {
         };
         let all = ledger::writes(history, self.sim.end(), 0);
         let lost = all.into_iter().find(|one| (one.app, one.number) == (app, write))?;
-        let WriteState::Lost { seen } = lost.fate else { return None };
-        Some((ForecastTarget::Write(lost.key, lost.slot, write), (lost.confirmed?, seen)))
+        let WriteState::Lost { seen } = lost.state else { return None };
+        Some((ForecastTarget::Write(lost.key, lost.slot, write), (lost.acked_at?, seen)))
     }
 
     /// The time span of a failed election starts with the last action on the master.
@@ -126,25 +127,25 @@ mod tests {
             sim.act(action.clone());
         }
         let mut page = Page::new(Settings::default(), 1).unwrap();
-        page.show(sim);
+        page.replace_run(sim);
         ask(&mut page)?;
         Some(page)
     }
 
     /// Runs to the end, opens the card, and waits for the forecasts.
     fn ask(page: &mut Page) -> Option<()> {
-        page.stop_at(at(60_000));
+        page.pause_at(at(60_000));
         let lost =
             ledger::writes(page.run.sim.history(), page.run.sim.end(), 0).into_iter().next()?;
-        page.update(Msg::LossAsked(lost.app, lost.number));
-        while page.run.forecast.looks() {
+        page.update(Msg::ExplainLostWrite(lost.app, lost.number));
+        while page.run.forecast.is_running() {
             page.frame(0.0, 0.0, 0.0, || true);
         }
         Some(())
     }
 
     fn odds(page: &Page) -> [&[Odds]; 2] {
-        [&page.run.forecast.alone, &page.run.forecast.helped]
+        [&page.run.forecast.unrepaired, &page.run.forecast.repaired]
             .map(|forecaster| forecaster.as_ref().unwrap().odds())
     }
 
@@ -175,12 +176,12 @@ mod tests {
         let killed =
             [(6000, Action::Cut(HostIdx(2), HostIdx(5))), (6400, Action::Kill(HostIdx(2)))];
         let mut page = loss(1, &killed).unwrap();
-        let link = page.update(Msg::SharePressed).into_iter().find_map(|cmd| match cmd {
+        let link = page.update(Msg::Share).into_iter().find_map(|cmd| match cmd {
             Cmd::CopyLink(fragment) => Some(fragment),
             _ => None,
         });
         let mut other = Page::new(Settings::default(), 2).unwrap();
-        other.update(Msg::Went(link.unwrap()));
+        other.update(Msg::UrlChanged(link.unwrap()));
         ask(&mut other).unwrap();
         assert_eq!(odds(&page), odds(&other));
     }
@@ -195,17 +196,17 @@ mod tests {
         sim.seek(at(6000));
         sim.act(Action::Kill(HostIdx(2)));
         sim.seek(at(30_000));
-        let mut past = sim.history().items().iter();
+        let mut past = sim.history().records().iter();
         let failed = past.find(|r| matches!(&r.what, What::Decided(why) if has_failed(why)));
         let failed = failed.map(|r| (r.seq, r.at)).unwrap();
         let mut page = Page::new(Settings::default(), 1).unwrap();
-        page.show(sim);
+        page.replace_run(sim);
         page.update(Msg::Clock(ClockMsg::ToRecord(failed.0, failed.1)));
-        while page.run.forecast.looks() {
+        while page.run.forecast.is_running() {
             page.frame(0.0, 0.0, 0.0, || true);
         }
-        let odds = page.run.forecast.alone.as_ref().unwrap().odds();
-        assert!(page.run.forecast.helped.is_none());
+        let odds = page.run.forecast.unrepaired.as_ref().unwrap().odds();
+        assert!(page.run.forecast.repaired.is_none());
         assert!(odds[0].bad < odds[0].of && odds.last().unwrap().bad == 10, "{odds:?}");
     }
 }

@@ -2,12 +2,12 @@
 
 use slotscope_core::sim::{Action, AppPlan, ClientPlan, HostIdx, NodePlan, pasted};
 
-use super::{Page, Run, act::address, addresses::Addresses};
+use super::{Page, Run, addresses::Addresses, quick_actions::address};
 use crate::{scene::Role, source::picture::Picture};
 
 /// Actions are grouped, so that at most six are shown at a time.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Group {
+pub enum ActionGroup {
     /// Actions on one server.
     #[default]
     Server,
@@ -16,17 +16,17 @@ pub enum Group {
     /// Network faults.
     Network,
     /// Applications that write.
-    Programs,
+    Apps,
     /// Directives.
     Settings,
     /// Safety rules of the protocol, and its invariants.
     Rules,
 }
 
-impl Group {
+impl ActionGroup {
     /// All, in their order.
     pub const ALL: [Self; 6] =
-        [Self::Server, Self::Cluster, Self::Network, Self::Programs, Self::Settings, Self::Rules];
+        [Self::Server, Self::Cluster, Self::Network, Self::Apps, Self::Settings, Self::Rules];
 
     /// The stable name that tests and messages use.
     #[must_use]
@@ -35,7 +35,7 @@ impl Group {
             Self::Server => "server",
             Self::Cluster => "cluster",
             Self::Network => "network",
-            Self::Programs => "programs",
+            Self::Apps => "programs",
             Self::Settings => "settings",
             Self::Rules => "rules",
         }
@@ -56,35 +56,35 @@ pub const SETTINGS: [(&str, &[&str]); 6] = [
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum FormKind {
     /// Move slots from one master to another.
-    Move,
+    Reshard,
     /// Start a manual failover.
-    HandOver,
+    Failover,
     /// Add a node.
-    Join,
+    AddNode,
     /// Remove a node.
-    Leave,
+    RemoveNode,
     /// Make a node a replica.
-    Follow,
+    Replicate,
     /// Start a cluster of another size.
     Size,
     /// Start a cluster from pasted `CLUSTER NODES` output.
-    Own,
+    PastedCluster,
     /// Add latency to a link.
-    Slow,
+    Latency,
     /// Add packet loss to a link.
-    Lossy,
+    PacketLoss,
     /// Cut a link in one direction.
     OneWay,
     /// Crash a machine that runs two servers.
     Machine,
     /// Crash a machine of a pasted cluster, with all its servers.
-    OwnMachine,
+    PastedMachine,
     /// Start another application.
-    Program,
+    App,
     /// Change the directive with this index in [`SETTINGS`].
     Setting(usize),
     /// Disable a safety rule.
-    Rule,
+    DisableRule,
 }
 
 impl FormKind {
@@ -92,21 +92,21 @@ impl FormKind {
     #[must_use]
     pub const fn id(self) -> &'static str {
         match self {
-            Self::Move => "move",
-            Self::HandOver => "hand-over",
-            Self::Join => "join",
-            Self::Leave => "leave",
-            Self::Follow => "follow",
+            Self::Reshard => "move",
+            Self::Failover => "hand-over",
+            Self::AddNode => "join",
+            Self::RemoveNode => "leave",
+            Self::Replicate => "follow",
             Self::Size => "size",
-            Self::Own => "own",
-            Self::Slow => "slow",
-            Self::Lossy => "lossy",
+            Self::PastedCluster => "own",
+            Self::Latency => "slow",
+            Self::PacketLoss => "lossy",
             Self::OneWay => "one-way",
             Self::Machine => "machine",
-            Self::OwnMachine => "own-machine",
-            Self::Program => "program",
+            Self::PastedMachine => "own-machine",
+            Self::App => "program",
             Self::Setting(_) => "setting",
-            Self::Rule => "rule",
+            Self::DisableRule => "rule",
         }
     }
 }
@@ -140,7 +140,7 @@ const SCOPES: &[&str] = &["all-servers", "this-server"];
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Form {
     /// Its action.
-    pub asks: FormKind,
+    pub kind: FormKind,
     /// The values of its fields.
     pub values: Vec<String>,
 }
@@ -149,15 +149,15 @@ pub struct Form {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Outcome {
     /// Apply these actions at the same instant.
-    Do(Vec<Action>),
+    Apply(Vec<Action>),
     /// Start a new cluster: the number of masters, and of replicas per master.
-    Begin(u16, u16),
+    NewCluster(u16, u16),
     /// Start a new cluster with these nodes.
-    Stand(Vec<NodePlan>),
+    PastedCluster(Vec<NodePlan>),
     /// Replay the run without this safety rule.
-    Without(String),
+    DisableRule(String),
     /// A field has an invalid value.
-    Unclear,
+    Invalid,
 }
 
 impl Form {
@@ -166,68 +166,71 @@ impl Form {
     pub fn new(asks: FormKind, page: &Page) -> Self {
         let (picture, machines) = (&page.run.picture, pasted_machines(page));
         let asks = if asks == FormKind::Machine && !machines.is_empty() {
-            FormKind::OwnMachine
+            FormKind::PastedMachine
         } else {
             asks
         };
         let role = |at: HostIdx| page.run.scene.node(at).map(|node| node.role);
-        let selected = page.run.selected.filter(|at| picture.here().any(|here| here == *at));
+        let selected =
+            page.run.selected.filter(|at| picture.present_hosts().any(|here| here == *at));
         let port =
             |at: Option<HostIdx>| at.map_or_else(String::new, |at| picture.port(at).to_string());
-        let with = |wanted: Role| picture.here().filter(move |at| role(*at) == Some(wanted));
-        let first = selected.or_else(|| picture.here().next());
+        let with =
+            |wanted: Role| picture.present_hosts().filter(move |at| role(*at) == Some(wanted));
+        let first = selected.or_else(|| picture.present_hosts().next());
         let other = |than: Option<HostIdx>, wanted: Option<Role>| {
             let fits = |at: &HostIdx| {
                 Some(*at) != than && wanted.is_none_or(|wanted| role(*at) == Some(wanted))
             };
             // Prefer a node that is running.
             picture
-                .here()
+                .present_hosts()
                 .filter(fits)
                 .max_by_key(|at| (picture.is_up(*at), core::cmp::Reverse(*at)))
         };
         let master = selected.filter(|at| role(*at) == Some(Role::Voter));
         let values = match asks {
-            FormKind::Move => {
+            FormKind::Reshard => {
                 let from = master.or_else(|| other(None, Some(Role::Voter)));
                 let to = other(from, Some(Role::Empty)).or_else(|| other(from, Some(Role::Voter)));
                 let migration_mode = (page.run.setting("slotscope-like") == "valkey-9")
                     .then(|| MIGRATION_MODES[0].into());
                 ["1000".into(), port(from), port(to)].into_iter().chain(migration_mode).collect()
             }
-            FormKind::HandOver => {
+            FormKind::Failover => {
                 let replica = selected.filter(|at| role(*at) == Some(Role::Replica));
                 let of_selected = with(Role::Replica)
                     .find(|at| page.run.scene.node(*at).is_some_and(|n| n.master == selected));
                 let any = with(Role::Replica).next();
                 vec![port(replica.or(of_selected).or(any)), FAILOVER_MODES[0].into()]
             }
-            FormKind::Join => {
-                let taken = picture.here().map(|at| picture.port(at)).max().unwrap_or(6999);
+            FormKind::AddNode => {
+                let taken =
+                    picture.present_hosts().map(|at| picture.port(at)).max().unwrap_or(6999);
                 vec![(taken + 1).to_string(), ROLES[0].into()]
             }
-            FormKind::Leave => {
+            FormKind::RemoveNode => {
                 // Do not default to a selected master that owns slots.
                 let gone = selected.filter(|at| role(*at) != Some(Role::Voter));
-                let gone = gone.or_else(|| picture.here().last());
+                let gone = gone.or_else(|| picture.present_hosts().last());
                 vec![port(gone), port(other(gone, Some(Role::Voter)))]
             }
-            FormKind::Follow => {
+            FormKind::Replicate => {
                 let replica = selected.or_else(|| with(Role::Empty).next()).or(first);
                 vec![port(replica), port(other(replica, Some(Role::Voter)))]
             }
             FormKind::Size => vec!["3".into(), "1".into()],
-            FormKind::Own => vec![page.pasted.clone()],
-            FormKind::Rule => vec!["no-quorum".into()],
-            FormKind::Slow => vec![port(first), port(other(first, None)), "500".into()],
-            FormKind::Lossy => vec![port(first), port(other(first, None)), "30".into()],
+            FormKind::PastedCluster => vec![page.pasted_nodes.clone()],
+            FormKind::DisableRule => vec!["no-quorum".into()],
+            FormKind::Latency => vec![port(first), port(other(first, None)), "500".into()],
+            FormKind::PacketLoss => vec![port(first), port(other(first, None)), "30".into()],
             FormKind::OneWay => vec![port(first), port(other(first, None))],
             FormKind::Machine => vec![port(first), port(other(first, Some(Role::Voter)))],
-            FormKind::OwnMachine => {
+            FormKind::PastedMachine => {
                 let chosen = machines.iter().find(|(_, on)| on.iter().any(|at| Some(*at) == first));
                 vec![chosen.or(machines.first()).map(|(name, _)| name.clone()).unwrap_or_default()]
             }
-            FormKind::Program => vec!["100".into(), KEYS[0].into(), WAITS[1].into()],
+            FormKind::App => vec!["100".into(), KEYS[0].into(), WAITS[1].into()],
             FormKind::Setting(at) => {
                 let (name, values) = SETTINGS[at.min(SETTINGS.len() - 1)];
                 let now = page.run.setting(name);
@@ -235,38 +238,40 @@ impl Form {
                 vec![(*next).to_string(), SCOPES[0].into()]
             }
         };
-        Self { asks, values }
+        Self { kind: asks, values }
     }
 
     /// The fields, with the values that they accept.
     #[must_use]
-    pub fn gaps(&self, page: &Page) -> Vec<FormField> {
+    pub fn fields(&self, page: &Page) -> Vec<FormField> {
         let all = || {
-            FormField::Server(page.run.picture.here().map(|at| page.run.picture.port(at)).collect())
+            FormField::Server(
+                page.run.picture.present_hosts().map(|at| page.run.picture.port(at)).collect(),
+            )
         };
         let with = |roles: &[Role]| {
-            let nodes = page.run.scene.nodes.iter().filter(|node| !node.gone);
+            let nodes = page.run.scene.nodes.iter().filter(|node| !node.is_removed);
             FormField::Server(nodes.filter(|n| roles.contains(&n.role)).map(|n| n.port).collect())
         };
-        match self.asks {
-            FormKind::Move => vec![
+        match self.kind {
+            FormKind::Reshard => vec![
                 FormField::Number(1, 16_384),
                 with(&[Role::Voter]),
                 with(&[Role::Voter, Role::Empty]),
                 FormField::Choice(MIGRATION_MODES),
             ],
-            FormKind::HandOver => vec![with(&[Role::Replica]), FormField::Choice(FAILOVER_MODES)],
-            FormKind::Join => vec![FormField::Number(1, 55_535), FormField::Choice(ROLES)],
-            FormKind::Leave => vec![all(), with(&[Role::Voter])],
-            FormKind::Follow => vec![all(), with(&[Role::Voter])],
+            FormKind::Failover => vec![with(&[Role::Replica]), FormField::Choice(FAILOVER_MODES)],
+            FormKind::AddNode => vec![FormField::Number(1, 55_535), FormField::Choice(ROLES)],
+            FormKind::RemoveNode => vec![all(), with(&[Role::Voter])],
+            FormKind::Replicate => vec![all(), with(&[Role::Voter])],
             FormKind::Size => vec![FormField::Number(1, 50), FormField::Number(0, 3)],
-            FormKind::Own => Vec::new(),
-            FormKind::Rule => vec![FormField::Rule],
-            FormKind::OwnMachine => vec![FormField::Machine],
-            FormKind::Slow => vec![all(), all(), FormField::Number(0, 10_000)],
-            FormKind::Lossy => vec![all(), all(), FormField::Number(0, 100)],
+            FormKind::PastedCluster => Vec::new(),
+            FormKind::DisableRule => vec![FormField::Rule],
+            FormKind::PastedMachine => vec![FormField::Machine],
+            FormKind::Latency => vec![all(), all(), FormField::Number(0, 10_000)],
+            FormKind::PacketLoss => vec![all(), all(), FormField::Number(0, 100)],
             FormKind::OneWay | FormKind::Machine => vec![all(), all()],
-            FormKind::Program => {
+            FormKind::App => {
                 vec![
                     FormField::Number(5, 10_000),
                     FormField::Choice(KEYS),
@@ -285,13 +290,13 @@ impl Form {
     /// Validates the values, and turns them into an outcome.
     #[must_use]
     pub fn outcome(&self, page: &Page) -> Outcome {
-        self.parse(page).unwrap_or(Outcome::Unclear)
+        self.parse(page).unwrap_or(Outcome::Invalid)
     }
 
     fn parse(&self, page: &Page) -> Option<Outcome> {
         let picture = &page.run.picture;
         let text = |at: usize| self.values.get(at).map(|value| value.trim());
-        let fields = self.gaps(page);
+        let fields = self.fields(page);
         let number = |at: usize| {
             let FormField::Number(min, max) = *fields.get(at)? else { return None };
             text(at)?.parse::<u32>().ok().filter(|n| (min..=max).contains(n))
@@ -300,28 +305,28 @@ impl Form {
         let host = |at: usize| picture.by_port(port(at)?);
         let two = || Some((host(0)?, host(1)?)).filter(|(a, b)| a != b);
         let split_args = |line: String| line.split(' ').map(Into::into).collect::<Vec<String>>();
-        Some(match self.asks {
-            FormKind::Move => {
+        Some(match self.kind {
+            FormKind::Reshard => {
                 let (from, to) = port(1).zip(port(2)).filter(|(from, to)| from != to)?;
                 let migration_mode =
                     if text(3) == Some(MIGRATION_MODES[0]) { ATOMIC_OPTION } else { "" };
-                Outcome::Do(vec![Action::Manage(split_args(format!(
+                Outcome::Apply(vec![Action::Manage(split_args(format!(
                     "reshard {} --cluster-from {from} --cluster-to {to} --cluster-slots {} \
                      --cluster-yes{migration_mode}",
                     address(to),
                     number(0)?
                 )))])
             }
-            FormKind::HandOver => {
+            FormKind::Failover => {
                 let mode = match text(1)? {
                     "force" => " FORCE",
                     "takeover" => " TAKEOVER",
                     _ => "",
                 };
                 let line = split_args(format!("CLUSTER FAILOVER{mode}"));
-                Outcome::Do(vec![Action::Command(host(0)?, line)])
+                Outcome::Apply(vec![Action::Command(host(0)?, line)])
             }
-            FormKind::Join => {
+            FormKind::AddNode => {
                 let port = u16::try_from(number(0)?).ok()?;
                 if picture.by_port(port).is_some() {
                     return None;
@@ -332,38 +337,39 @@ impl Form {
                     let line = format!("add-node {} {}{slave}", address(port), address(member));
                     Action::Manage(split_args(line))
                 });
-                Outcome::Do(core::iter::once(Action::Add(port)).chain(join).collect())
+                Outcome::Apply(core::iter::once(Action::Add(port)).chain(join).collect())
             }
-            FormKind::Leave => remove_node(page, host(0)?, host(1)?)?,
-            FormKind::Follow => {
+            FormKind::RemoveNode => remove_node(page, host(0)?, host(1)?)?,
+            FormKind::Replicate => {
                 let (replica, master) = two()?;
                 let line = split_args(format!("CLUSTER REPLICATE @{master}"));
-                Outcome::Do(vec![Action::Command(replica, line)])
+                Outcome::Apply(vec![Action::Command(replica, line)])
             }
-            FormKind::Size => {
-                Outcome::Begin(u16::try_from(number(0)?).ok()?, u16::try_from(number(1)?).ok()?)
-            }
-            FormKind::Own => Outcome::Stand(parse_pasted_nodes(text(0)?)?),
-            FormKind::Rule => Outcome::Without(text(0)?.into()),
-            FormKind::Slow => {
+            FormKind::Size => Outcome::NewCluster(
+                u16::try_from(number(0)?).ok()?,
+                u16::try_from(number(1)?).ok()?,
+            ),
+            FormKind::PastedCluster => Outcome::PastedCluster(parse_pasted_nodes(text(0)?)?),
+            FormKind::DisableRule => Outcome::DisableRule(text(0)?.into()),
+            FormKind::Latency => {
                 let (a, b) = two()?;
-                Outcome::Do(vec![Action::Latency(a, b, number(2)? * 1000)])
+                Outcome::Apply(vec![Action::Latency(a, b, number(2)? * 1000)])
             }
-            FormKind::Lossy => {
+            FormKind::PacketLoss => {
                 let (a, b) = two()?;
-                Outcome::Do(vec![Action::Loss(a, b, u16::try_from(number(2)? * 10).ok()?)])
+                Outcome::Apply(vec![Action::Loss(a, b, u16::try_from(number(2)? * 10).ok()?)])
             }
             FormKind::OneWay => {
                 let (a, b) = two()?;
-                Outcome::Do(vec![Action::Cut(a, b)])
+                Outcome::Apply(vec![Action::Cut(a, b)])
             }
             FormKind::Machine => crash(picture, &<[_; 2]>::from(two()?)),
-            FormKind::OwnMachine => crash(
+            FormKind::PastedMachine => crash(
                 picture,
                 &pasted_machines(page).iter().find(|(name, _)| Some(&**name) == text(0))?.1,
             ),
-            FormKind::Program => {
-                Outcome::Do(vec![Action::App(application(page, number(0)?, text(1), text(2)))])
+            FormKind::App => {
+                Outcome::Apply(vec![Action::App(application(page, number(0)?, text(1), text(2)))])
             }
             FormKind::Setting(at) => {
                 let (name, values) = SETTINGS.get(at)?;
@@ -372,10 +378,10 @@ impl Form {
                 let only = page.run.selected.filter(|_| text(1) == Some("this-server"));
                 let targets: Vec<HostIdx> = match only {
                     Some(only) => vec![only],
-                    None => picture.here().filter(|at| picture.is_up(*at)).collect(),
+                    None => picture.present_hosts().filter(|at| picture.is_up(*at)).collect(),
                 };
                 let set = |at| Action::Command(at, line.clone());
-                Outcome::Do(targets.into_iter().map(set).collect())
+                Outcome::Apply(targets.into_iter().map(set).collect())
             }
         })
     }
@@ -383,7 +389,9 @@ impl Form {
 
 /// Kills the servers at the same instant.
 fn crash(picture: &Picture, servers: &[HostIdx]) -> Outcome {
-    Outcome::Do(servers.iter().copied().filter(|at| picture.is_up(*at)).map(Action::Kill).collect())
+    Outcome::Apply(
+        servers.iter().copied().filter(|at| picture.is_up(*at)).map(Action::Kill).collect(),
+    )
 }
 
 /// The plan of a new application: how often it writes, to which keys, and whether it waits for a
@@ -419,13 +427,13 @@ fn remove_node(page: &Page, removed: HostIdx, recipient: HostIdx) -> Option<Outc
         );
     }
     line.push_str(&format!("del-node {} {port}", address(to)));
-    Some(Outcome::Do(vec![Action::Manage(line.split(' ').map(Into::into).collect())]))
+    Some(Outcome::Apply(vec![Action::Manage(line.split(' ').map(Into::into).collect())]))
 }
 
 impl Run {
     /// Whether a link has added latency or packet loss.
     #[must_use]
-    pub fn is_slowed(&self) -> bool {
+    pub fn has_degraded_link(&self) -> bool {
         let past = self.sim.world().journal().iter().rev().filter(|e| e.at <= self.picture.now);
         past.map(|entry| &entry.action)
             .take_while(|action| !matches!(action, Action::Heal))
@@ -453,18 +461,18 @@ impl Run {
 /// The choices of a [`FormField::Machine`], each with its servers.
 #[must_use]
 pub fn pasted_machines(page: &Page) -> Vec<(String, Vec<HostIdx>)> {
-    Addresses::new(&page.run.picture, &page.pasted).machines(&page.run.picture)
+    Addresses::new(&page.run.picture, &page.pasted_nodes).machines(&page.run.picture)
 }
 
 /// The default value of a directive.
 #[must_use]
-pub fn usual(name: &str) -> String {
+pub fn default_setting(name: &str) -> String {
     slotscope_core::config::Config::default().value(name).unwrap_or_default()
 }
 
 /// Whether a node has no peers, so that removing it is harmless.
 #[must_use]
-pub fn is_stranger(picture: &Picture, at: HostIdx) -> bool {
+pub fn has_no_peers(picture: &Picture, at: HostIdx) -> bool {
     picture.view(at).is_some_and(|view| view.peers.len() <= 1)
 }
 
@@ -476,13 +484,16 @@ mod tests {
     /// The defaults are those of `redis.conf`, and a value is the server's, however it was set.
     #[test]
     fn settings_show_what_a_server_has_beside_the_default() {
-        assert_eq!(SETTINGS.map(|(name, _)| usual(name)), ["15000", "yes", "no", "1", "10", "no"]);
+        assert_eq!(
+            SETTINGS.map(|(name, _)| default_setting(name)),
+            ["15000", "yes", "no", "1", "10", "no"]
+        );
         let mut page = Page::new(Settings::default(), 42).unwrap();
-        page.update(Msg::Went("#/lab".into()));
+        page.update(Msg::UrlChanged("#/lab".into()));
         let line = "redis-cli -p 7001 config set cluster-node-timeout 1234";
-        page.update(Msg::Console(ConsoleMsg::Ready(line.into())));
+        page.update(Msg::Console(ConsoleMsg::Run(line.into())));
         assert_eq!(page.run.setting("cluster-node-timeout"), "1234");
-        page.update(Msg::NodeChosen(HostIdx(2)));
+        page.update(Msg::NodeClicked(HostIdx(2)));
         assert_eq!(page.run.setting("cluster-node-timeout"), "5000");
     }
 }

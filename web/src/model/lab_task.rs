@@ -3,44 +3,44 @@
 use std::iter;
 
 use slotscope_core::sim::World;
-use slotscope_tutorial::{Check, CheckState, NextLink, Runner};
+use slotscope_tutorial::{Check, CheckRunner, CheckState, NextLink};
 
-use super::{Group, Page, Route, STORY};
+use super::{ActionGroup, Page, Route, START_STORY_ID};
 
 /// A task for the lab.
 #[derive(Debug)]
 pub struct LabTask {
     /// The index of the link on the lesson's last screen, whose text describes the task.
-    pub door: usize,
+    pub link_index: usize,
     /// Whether the goal has been reached. It is never reset.
     pub is_done: bool,
-    /// The group of actions to show besides [`Group::Server`]; `None` shows all.
-    pub needs: Option<Group>,
+    /// The group of actions to show besides [`ActionGroup::Server`]; `None` shows all.
+    pub group: Option<ActionGroup>,
     /// Whether the task needs the console.
-    pub types: bool,
-    runner: Option<Runner>,
+    pub needs_console: bool,
+    runner: Option<CheckRunner>,
 }
 
 impl LabTask {
-    pub(super) fn of(at: usize, door: &NextLink) -> Self {
-        let check = Check { clauses: door.done.clone(), ..Check::default() };
-        let needs = match door.opens.as_deref() {
+    pub(super) fn new(at: usize, door: &NextLink) -> Self {
+        let check = Check { clauses: door.goal.clone(), ..Check::default() };
+        let needs = match door.tools.as_deref() {
             Some("all") => None,
-            Some("network") => Some(Group::Network),
-            Some("move") => Some(Group::Cluster),
-            _ => Some(Group::Server),
+            Some("network") => Some(ActionGroup::Network),
+            Some("move") => Some(ActionGroup::Cluster),
+            _ => Some(ActionGroup::Server),
         };
-        let types = door.opens.as_deref() == Some("commands");
+        let types = door.tools.as_deref() == Some("commands");
         Self {
-            door: at,
+            link_index: at,
             is_done: false,
-            needs,
-            types,
-            runner: Runner::new(iter::once(&check)).ok(),
+            group: needs,
+            needs_console: types,
+            runner: CheckRunner::new(iter::once(&check)).ok(),
         }
     }
 
-    pub(super) fn look(&mut self, world: &World) {
+    pub(super) fn evaluate(&mut self, world: &World) {
         let Some(runner) = self.runner.as_mut().filter(|_| !self.is_done) else { return };
         runner.observe(world);
         self.is_done = runner.checks().iter().any(|check| check.state == CheckState::Met);
@@ -51,22 +51,23 @@ impl Page {
     /// The task, while it limits the tools of the Lab. The start story limits nothing, and neither
     /// does a lesson that is no longer loaded.
     #[must_use]
-    pub fn focus(&self) -> Option<&LabTask> {
+    pub fn limiting_task(&self) -> Option<&LabTask> {
         let is_from_lesson =
-            self.lesson.player.as_ref().is_some_and(|player| player.lesson().id != STORY);
+            self.lesson.player.as_ref().is_some_and(|player| player.lesson().id != START_STORY_ID);
         let applies = is_from_lesson && matches!(self.route, Route::Lab { .. });
-        self.run.lab_task.as_ref().filter(|lab_task| applies && lab_task.needs.is_some())
+        self.run.lab_task.as_ref().filter(|lab_task| applies && lab_task.group.is_some())
     }
 
     /// Whether this group of actions is offered.
     #[must_use]
-    pub fn shows_group(&self, group: Group) -> bool {
-        group == Group::Server || self.focus().is_none_or(|lab_task| lab_task.needs == Some(group))
+    pub fn shows_group(&self, group: ActionGroup) -> bool {
+        group == ActionGroup::Server
+            || self.limiting_task().is_none_or(|lab_task| lab_task.group == Some(group))
     }
 
     pub(super) const fn show_all_tools(&mut self) {
         if let Some(lab_task) = &mut self.run.lab_task {
-            lab_task.needs = None;
+            lab_task.group = None;
         }
     }
 }
@@ -113,18 +114,18 @@ mod tests {
 
     fn open_lab_task(id: &str) -> Page {
         let mut page = at_lesson(id, None);
-        page.settings.still = true;
+        page.settings.reduced_motion = true;
         let last = page.lesson.player.as_ref().unwrap().lesson().screens.last().unwrap().clone();
-        page.update(Msg::Went(format!("#/learn/{id}?at={}", last.id)));
+        page.update(Msg::UrlChanged(format!("#/learn/{id}?at={}", last.id)));
         let link =
-            last.doors.iter().position(|link| matches!(link.to, LinkTarget::Lab(_))).unwrap();
-        page.update(Msg::Lesson(LessonMsg::Door(link)));
-        page.update(Msg::Went("#/lab".into()));
+            last.next_links.iter().position(|link| matches!(link.to, LinkTarget::Lab(_))).unwrap();
+        page.update(Msg::Lesson(LessonMsg::FollowLink(link)));
+        page.update(Msg::UrlChanged("#/lab".into()));
         page
     }
 
     fn is_done_after(page: &mut Page, ms: u64) -> bool {
-        page.stop_at(page.now().plus_ms(ms));
+        page.pause_at(page.now().plus_ms(ms));
         page.run.lab_task.as_ref().unwrap().is_done
     }
 
@@ -142,13 +143,14 @@ mod tests {
                 ]);
             }
             "free-disk" => page.act(Action::DiskFull(hosts[0], false)),
-            "wait" => page.stop_at(page.now().plus_ms(15_000)),
+            "wait" => page.pause_at(page.now().plus_ms(15_000)),
             "wall" => {
-                let others = page.run.picture.here().filter(|at| !hosts.contains(at)).collect();
+                let others =
+                    page.run.picture.present_hosts().filter(|at| !hosts.contains(at)).collect();
                 page.act(Action::Partition(vec![others, hosts]));
             }
-            "form" => drop(page.update(Msg::Form(FormMsg::Done))),
-            _ => drop(page.update(Msg::Console(ConsoleMsg::Ready(step.into())))),
+            "form" => drop(page.update(Msg::Form(FormMsg::Submit))),
+            _ => drop(page.update(Msg::Console(ConsoleMsg::Run(step.into())))),
         }
     }
 
@@ -157,7 +159,7 @@ mod tests {
         let has_goal = |id: &&str| {
             let page = at_lesson(id, None);
             let last = page.lesson.player.as_ref().unwrap().lesson().screens.last().unwrap();
-            last.doors.iter().any(|link| !link.done.is_empty())
+            last.next_links.iter().any(|link| !link.goal.is_empty())
         };
         let english = TITLES.iter().filter(|(_, lang, _)| *lang == "en");
         let with_goal: Vec<&str> = english.map(|(id, ..)| *id).filter(has_goal).collect();
@@ -194,13 +196,16 @@ mod tests {
     fn a_task_limits_the_tools_until_all_are_requested_and_keeps_the_lesson() {
         let mut page = open_lab_task("12");
         let offered = |page: &Page| {
-            Group::ALL.into_iter().filter(|group| page.shows_group(*group)).collect::<Vec<_>>()
+            ActionGroup::ALL
+                .into_iter()
+                .filter(|group| page.shows_group(*group))
+                .collect::<Vec<_>>()
         };
-        assert_eq!(offered(&page), [Group::Server, Group::Network]);
-        page.update(Msg::AllToolsWanted);
-        assert_eq!((offered(&page), page.run.lab_task.is_some()), (Group::ALL.into(), true));
-        page.update(Msg::Went("#/learn/12".into()));
+        assert_eq!(offered(&page), [ActionGroup::Server, ActionGroup::Network]);
+        page.update(Msg::ShowAllTools);
+        assert_eq!((offered(&page), page.run.lab_task.is_some()), (ActionGroup::ALL.into(), true));
+        page.update(Msg::UrlChanged("#/learn/12".into()));
         assert_eq!(screen(&page), "end");
-        assert!(open_lab_task("00").focus().is_none());
+        assert!(open_lab_task("00").limiting_task().is_none());
     }
 }

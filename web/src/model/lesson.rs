@@ -12,12 +12,12 @@ use std::{
 use slotscope_core::sim::HostIdx;
 use slotscope_tutorial::{
     ActionButton, Check, CheckReport, Lesson, LinkTarget, Player, Press, Screen, Stop, StopContent,
-    plain,
+    plain_text,
 };
 
 use super::{
-    Cmd, Form, FormKind, LabTask, LessonMsg, Motion, Notice, Page, Progress, Route, Run, Tab,
-    Tempo, TempoWhy, Typing,
+    Cmd, Form, FormKind, LabTask, LessonMsg, LessonTerminal, Notice, Page, Progress, Route, Run,
+    Tab, Tempo, TempoReason, Transition,
 };
 use crate::{
     scene::reader_client::{self, Packet},
@@ -25,7 +25,7 @@ use crate::{
 };
 
 /// The lesson that is the start story.
-pub const STORY: &str = "00";
+pub const START_STORY_ID: &str = "00";
 
 /// State of the lesson page.
 #[derive(Debug, Default)]
@@ -35,7 +35,7 @@ pub struct LessonState {
     /// The index of the stop on the screen: the last one, unless the reader is reviewing.
     pub shown: usize,
     /// The running animation.
-    pub motion: Option<Motion>,
+    pub transition: Option<Transition>,
     /// What the reader typed into the fields of the screen, by button and field.
     pub fields: BTreeMap<(usize, usize), String>,
     /// How many hints were revealed, by check id.
@@ -43,14 +43,14 @@ pub struct LessonState {
     /// Whether the lesson was passed earlier. Replaying a part of it does not undo that.
     pub was_passed: bool,
     /// Whether a press is being computed.
-    pub working: bool,
+    pub is_computing: bool,
     /// The terminal beside a task.
-    pub typing: Typing,
+    pub terminal: LessonTerminal,
     /// The server under the pointer.
-    pub pointed: Option<u16>,
+    pub hovered_port: Option<u16>,
     /// Whether the pointer has moved since the text changed. Until then it only rests where the
     /// last button was.
-    pub aimed: bool,
+    pub has_pointer_moved: bool,
 }
 
 impl LessonState {
@@ -76,42 +76,42 @@ impl LessonState {
     /// The stop that the animation leads to.
     #[must_use]
     pub fn next_stop(&self) -> Option<&Stop> {
-        self.player.as_ref()?.stops().get(self.motion.as_ref()?.stop)
+        self.player.as_ref()?.stops().get(self.transition.as_ref()?.stop)
     }
 
     /// The index of the stop that the animation leads to, unless its text is already shown.
     #[must_use]
-    pub fn way_to(&self) -> Option<usize> {
-        self.motion.as_ref().map(|motion| motion.stop).filter(|stop| *stop != self.shown)
+    pub fn target_stop(&self) -> Option<usize> {
+        self.transition.as_ref().map(|motion| motion.stop).filter(|stop| *stop != self.shown)
     }
 
     /// The length of the animation in milliseconds: in simulated time, and in screen time.
     #[must_use]
-    pub fn way(&self) -> Option<(u64, u64)> {
+    pub fn transition_lengths(&self) -> Option<(u64, u64)> {
         let stop = self.next_stop()?;
-        Some((stop.at.ms_since(stop.from), stop.over_ms))
+        Some((stop.at.ms_since(stop.from), stop.animation_ms))
     }
 
     /// Whether the reader is reviewing an earlier stop.
     #[must_use]
-    pub fn looks_back(&self) -> bool {
+    pub fn is_reviewing(&self) -> bool {
         self.player.as_ref().is_some_and(|player| self.shown + 1 < player.stops().len())
     }
 
     /// Whether the reader controls the clock on this screen.
     #[must_use]
     pub fn is_free(&self) -> bool {
-        self.screen().is_some_and(|screen| screen.clock.free)
+        self.screen().is_some_and(|screen| screen.plan.is_free_play)
     }
 
     /// Whether the screen asks for more than reading and pressing Next.
     #[must_use]
-    pub fn is_busy(&self) -> bool {
+    pub fn is_interactive(&self) -> bool {
         let has_task = |screen: &Screen| screen.checks.iter().any(|check| !check.hints.is_empty());
         let tasks =
-            |screen: &Screen| screen.deeds.iter().filter(|button| button.task.is_some()).count();
+            |screen: &Screen| screen.buttons.iter().filter(|button| button.task.is_some()).count();
         let is_interactive =
-            |screen: &Screen| screen.clock.free || has_task(screen) || tasks(screen) > 1;
+            |screen: &Screen| screen.plan.is_free_play || has_task(screen) || tasks(screen) > 1;
         self.screen().is_some_and(is_interactive)
     }
 
@@ -121,13 +121,13 @@ impl LessonState {
         let Some(player) = &self.player else { return false };
         let lesson = player.lesson();
         let mut needed = lesson.checks().filter(|check| !check.optional);
-        player.last().screen + 1 == lesson.screens.len()
+        player.current_stop().screen + 1 == lesson.screens.len()
             && needed.all(|check| player.ticks().contains(&check.id))
     }
 
     /// Whether this screen has an unfinished task.
     #[must_use]
-    pub fn left_open(&self) -> bool {
+    pub fn has_unfinished_task(&self) -> bool {
         let screen = self.screen();
         screen
             .zip(self.player.as_ref())
@@ -136,11 +136,11 @@ impl LessonState {
 
     /// Whether this screen has buttons that can be pressed repeatedly, or a choice between actions.
     #[must_use]
-    pub fn has_bench(&self) -> bool {
+    pub fn has_repeatable_buttons(&self) -> bool {
         let can_be_repeated = |button: &ActionButton| {
-            button.task.is_some() || button.blanks.iter().any(|blank| blank.picks)
+            button.task.is_some() || button.inputs.iter().any(|blank| blank.is_picker)
         };
-        self.screen().is_some_and(|screen| screen.deeds.iter().any(can_be_repeated))
+        self.screen().is_some_and(|screen| screen.buttons.iter().any(can_be_repeated))
     }
 
     /// Whether a task of this screen can no longer be met in this run.
@@ -166,8 +166,8 @@ impl LessonState {
     pub fn progress(&self) -> Progress {
         let Some(player) = &self.player else { return Progress::default() };
         Progress {
-            way: player.way(),
-            ticks: player.ticks().clone(),
+            presses: player.history(),
+            passed_checks: player.ticks().clone(),
             hints: self.hints.clone(),
             passed: self.was_passed || self.is_passed(),
         }
@@ -176,7 +176,7 @@ impl LessonState {
     /// The stops that reviewing visits: only the last one of each question or task.
     fn pages(&self) -> Vec<usize> {
         let stops = self.player.as_ref().map_or(&[][..], Player::stops);
-        let page_of = |stop: &Stop| match stop.face {
+        let page_of = |stop: &Stop| match stop.content {
             StopContent::Asked(quiz) | StopContent::Answered { quiz, .. } => (stop.screen, quiz),
             StopContent::Told => (stop.screen, 0),
         };
@@ -216,42 +216,49 @@ fn has_unfinished_task(screen: &Screen, player: &Player) -> bool {
 }
 
 impl Page {
-    pub(super) fn in_lesson(&mut self, msg: LessonMsg) -> Vec<Cmd> {
+    pub(super) fn update_lesson(&mut self, msg: LessonMsg) -> Vec<Cmd> {
         match msg {
-            LessonMsg::Came(lesson, stored) => return self.open_lesson(*lesson, stored.as_deref()),
-            LessonMsg::Lost(error) => self.notice = Some(Notice::LessonMissing(error)),
-            LessonMsg::Map(entries) => self.map = entries,
+            LessonMsg::Loaded(lesson, stored) => {
+                return self.open_lesson(*lesson, stored.as_deref());
+            }
+            LessonMsg::LoadFailed(error) => self.notice = Some(Notice::LessonMissing(error)),
+            LessonMsg::MapLoaded(entries) => self.course_map = entries,
             LessonMsg::Pressed(press) => return self.press(&press),
-            LessonMsg::Skipped => self.arrive(),
+            LessonMsg::SkipAnimation => self.finish_animation(),
             LessonMsg::Back => self.show_stop(self.lesson.before()),
-            LessonMsg::Forth => self.show_stop(self.lesson.after()),
-            LessonMsg::SeenAgain => {
-                if self.lesson.motion.is_none() {
+            LessonMsg::Forward => self.show_stop(self.lesson.after()),
+            LessonMsg::ReplayAnimation => {
+                if self.lesson.transition.is_none() {
                     self.animate_to(self.lesson.shown);
                 }
             }
-            LessonMsg::Field(button, blank, text) => {
+            LessonMsg::SetField(button, blank, text) => {
                 self.lesson.fields.insert((button, blank), to_half_width(&text));
             }
-            LessonMsg::Aimed => self.lesson.aimed = true,
+            LessonMsg::PointerMoved => self.lesson.has_pointer_moved = true,
             LessonMsg::Hint(check) => {
                 match self.lesson.hints.iter_mut().find(|(known, _)| *known == check) {
                     Some((_, count)) => *count += 1,
                     None => self.lesson.hints.push((check, 1)),
                 }
-                return self.keep_progress();
+                return self.store_progress();
             }
-            LessonMsg::Pointed(port) => self.lesson.pointed = port.filter(|_| self.lesson.aimed),
-            LessonMsg::StartedOver => return self.start_over(),
-            LessonMsg::TakenUp => return self.resume_task(),
-            LessonMsg::Door(at) => return self.follow_link(at),
-            LessonMsg::LinesCopied => {
+            LessonMsg::Hover(port) => {
+                self.lesson.hovered_port = port.filter(|_| self.lesson.has_pointer_moved);
+            }
+            LessonMsg::StartOver => return self.start_over(),
+            LessonMsg::ResumeTask => return self.resume_task(),
+            LessonMsg::FollowLink(at) => return self.follow_link(at),
+            LessonMsg::CopyCommands => {
                 let Some(player) = &self.lesson.player else { return Vec::new() };
                 self.notice = Some(Notice::LinesCopied);
-                return vec![Cmd::CloseNotice, Cmd::CopyTyped(player.typed().join("\n"))];
+                return vec![
+                    Cmd::CloseNoticeLater,
+                    Cmd::CopyCommands(player.shell_lines().join("\n")),
+                ];
             }
         }
-        self.dress_stage();
+        self.update_staging();
         Vec::new()
     }
 
@@ -263,12 +270,12 @@ impl Page {
             player.translate(lesson);
             return Vec::new();
         }
-        let read = stored.map(|stored| Progress::read(stored, &lesson.id));
+        let read = stored.map(|stored| Progress::decode(stored, &lesson.id));
         if read == Some(None) {
             self.notice = Some(Notice::ProgressOld);
         }
         let progress = read.flatten().unwrap_or_default();
-        let mut player = match Player::follow(&lesson, &progress.way) {
+        let mut player = match Player::restore(&lesson, &progress.presses) {
             Ok(player) => player,
             Err(error) => {
                 self.notice = Some(Notice::error(error));
@@ -276,8 +283,8 @@ impl Page {
             }
         };
         // The check may have been renamed since the progress was stored.
-        let current_id = |id: String| lesson.check_of(&id).map_or(id, |check| check.id.clone());
-        player.remember(progress.ticks.into_iter().map(current_id));
+        let current_id = |id: String| lesson.find_check(&id).map_or(id, |check| check.id.clone());
+        player.restore_ticks(progress.passed_checks.into_iter().map(current_id));
         let shown = player.stops().len() - 1;
         self.lesson = LessonState {
             player: Some(player),
@@ -287,36 +294,36 @@ impl Page {
             ..LessonState::default()
         };
         // A reader who has reached the end without passing returns to the first unfinished task.
-        let is_over = self.lesson.screen().is_some_and(|screen| !screen.doors.is_empty());
+        let is_over = self.lesson.screen().is_some_and(|screen| !screen.next_links.is_empty());
         let is_left = is_over && !self.lesson.was_passed;
         if let Some(open) = self.lesson.first_unfinished().filter(|_| is_left) {
             self.lesson.shown = open;
         }
-        self.stand();
+        self.load_stop();
         match &self.route {
-            Route::Lesson { at: Some(at), .. } => self.led(&at.clone()),
+            Route::Lesson { at: Some(at), .. } => self.follow_teacher(&at.clone()),
             _ => Vec::new(),
         }
     }
 
     /// The answer that a click on this node gives, while a question is open.
     #[must_use]
-    pub fn answer_of(&self, host: HostIdx) -> Option<Press> {
-        let StopContent::Asked(quiz) = self.lesson.stop()?.face else { return None };
+    pub fn quiz_answer_for(&self, host: HostIdx) -> Option<Press> {
+        let StopContent::Asked(quiz) = self.lesson.stop()?.content else { return None };
         let port = self.run.picture.port(host).to_string();
-        let is_free = self.lesson.motion.is_none() && !self.lesson.looks_back();
+        let is_free = self.lesson.transition.is_none() && !self.lesson.is_reviewing();
         let choices = &self.lesson.screen()?.quizzes.get(quiz)?.choices;
-        let at = choices.iter().position(|choice| plain(&choice.text) == port)?;
+        let at = choices.iter().position(|choice| plain_text(&choice.text) == port)?;
         (is_free && matches!(self.route, Route::Lesson { .. })).then_some(Press::Answer(at))
     }
 
     pub(super) fn press(&mut self, press: &Press) -> Vec<Cmd> {
-        if self.lesson.motion.is_some() || self.lesson.looks_back() {
+        if self.lesson.transition.is_some() || self.lesson.is_reviewing() {
             return Vec::new();
         }
         let now = self.run.sim.now();
         let Some(player) = &mut self.lesson.player else { return Vec::new() };
-        if player.screen(player.last()).clock.runs {
+        if player.screen(player.current_stop()).plan.keeps_running {
             player.catch_up(now);
         }
         if let Err(error) = player.press(press) {
@@ -324,15 +331,15 @@ impl Page {
             return Vec::new();
         }
         let stop = player.stops().len() - 1;
-        let screen = player.last().screen;
+        let screen = player.current_stop().screen;
         // Fields keep their text until the screen changes.
         if self.lesson.stop().is_none_or(|before| before.screen != screen) {
             self.lesson.fields.clear();
         }
-        self.lesson.pointed = None;
-        self.lesson.aimed = false;
+        self.lesson.hovered_port = None;
+        self.lesson.has_pointer_moved = false;
         self.animate_to(stop);
-        self.keep_progress()
+        self.store_progress()
     }
 
     /// Starts the animation that leads to a stop.
@@ -340,72 +347,76 @@ impl Page {
         let Some(player) = &self.lesson.player else { return };
         let Some(stop) = player.stops().get(to).cloned() else { return };
         let simulated_ms = stop.at.ms_since(stop.from);
-        if stop.over_ms == 0 || simulated_ms == 0 || self.settings.still {
+        if stop.animation_ms == 0 || simulated_ms == 0 || self.settings.reduced_motion {
             self.lesson.shown = to;
-            return self.stand();
+            return self.load_stop();
         }
         let world = player.world(&stop);
-        let motion = Motion::to_stop(to, &stop, &world, &player.layers(&stop));
-        let mut sim = Sim::of(world);
+        let motion = Transition::to_stop(to, &stop, &world, &player.layers(&stop));
+        let mut sim = Sim::from_world(world);
         sim.seek(stop.from);
         self.run = Run::new(sim);
         // Also animate the messages that are already in flight.
         let hops = self.run.sim.history().hops_since(0);
         let flying = hops.iter().find(|hop| hop.arrives_at > stop.from);
         self.run.seen_seq = flying.map_or_else(|| self.run.sim.world().next_seq(), |hop| hop.seq);
-        self.play.tempo = Tempo { speed: motion.speed(), why: TempoWhy::Plain };
-        self.play.playing = true;
-        self.lesson.motion = Some(motion);
-        self.run.eyes = None;
-        self.dress_stage();
-        self.look();
+        self.playback.tempo = Tempo { speed: motion.speed(), why: TempoReason::Normal };
+        self.playback.playing = true;
+        self.lesson.transition = Some(motion);
+        self.run.observer = None;
+        self.update_staging();
+        self.refresh();
     }
 
     /// Advances the animation by one frame. Returns true when it is over.
-    pub(super) fn move_on(&mut self, elapsed_ms: f64, has_time: impl FnMut() -> bool) -> bool {
-        let Some(motion) = &mut self.lesson.motion else { return false };
-        motion.gone_ms += elapsed_ms;
-        let (to, is_over) = (motion.to, motion.gone_ms >= motion.lasts_ms);
-        let is_paused = motion.travelling().is_some();
-        self.play.tempo.speed = motion.speed();
+    pub(super) fn advance_animation(
+        &mut self,
+        elapsed_ms: f64,
+        has_time: impl FnMut() -> bool,
+    ) -> bool {
+        let Some(motion) = &mut self.lesson.transition else { return false };
+        motion.elapsed_ms += elapsed_ms;
+        let (to, is_over) = (motion.to, motion.elapsed_ms >= motion.duration_ms);
+        let is_paused = motion.current_request().is_some();
+        self.playback.tempo.speed = motion.speed();
         self.run.sim.advance(motion.at(), has_time);
-        self.play.clock_us = self.run.sim.now().as_micros();
+        self.playback.clock_us = self.run.sim.now().as_micros();
         if is_paused {
-            self.run.air.hold(elapsed_ms);
-            self.dress_stage();
+            self.run.animations.delay(elapsed_ms);
+            self.update_staging();
         }
         is_over && self.run.sim.now() >= to
     }
 
     /// Ends or skips the animation, and shows the text of its stop.
-    pub(super) fn arrive(&mut self) {
-        let Some(motion) = self.lesson.motion.take() else { return };
+    pub(super) fn finish_animation(&mut self) {
+        let Some(motion) = self.lesson.transition.take() else { return };
         if self.run.sim.now() < motion.to {
             self.run.sim.seek(motion.to);
         }
         self.lesson.shown = motion.stop;
         self.apply_stop_settings();
-        self.jumped();
+        self.after_seek();
     }
 
     fn show_stop(&mut self, stop: Option<usize>) {
-        if let Some(stop) = stop.filter(|_| self.lesson.motion.is_none()) {
+        if let Some(stop) = stop.filter(|_| self.lesson.transition.is_none()) {
             self.lesson.shown = stop;
-            self.stand();
+            self.load_stop();
         }
     }
 
     /// Loads the run of the shown stop, without animation.
-    pub(super) fn stand(&mut self) {
-        self.lesson.motion = None;
+    pub(super) fn load_stop(&mut self) {
+        self.lesson.transition = None;
         let Some((player, stop)) = self.lesson.player.as_ref().zip(self.lesson.stop()) else {
             return;
         };
         let mut world = player.world(stop);
         world.seek(stop.at);
-        self.run = Run::new(Sim::of(world));
+        self.run = Run::new(Sim::from_world(world));
         self.apply_stop_settings();
-        self.jumped();
+        self.after_seek();
     }
 
     /// Applies the settings of the shown stop: its observer, its layers, and whether the clock
@@ -414,17 +425,18 @@ impl Page {
         let Some((player, stop)) = self.lesson.player.as_ref().zip(self.lesson.stop()) else {
             return;
         };
-        let eyes = player.eyes(stop);
-        let clock = &player.screen(stop).clock;
-        self.play.playing = clock.free || (clock.runs && !self.lesson.looks_back());
+        let eyes = player.viewpoint(stop);
+        let clock = &player.screen(stop).plan;
+        self.playback.playing =
+            clock.is_free_play || (clock.keeps_running && !self.lesson.is_reviewing());
         let nodes = &self.run.sim.world().plan().nodes;
         let at = eyes.and_then(|eyes| nodes.iter().position(|node| node.port == eyes));
-        self.run.eyes = at.map(picture::host);
-        self.dress_stage();
+        self.run.observer = at.map(picture::host);
+        self.update_staging();
     }
 
     /// Recomputes which layers of the stage are drawn.
-    pub(super) fn dress_stage(&mut self) {
+    pub(super) fn update_staging(&mut self) {
         self.staging = match &self.route {
             Route::Drills { .. } => self.drills.staging(),
             route if route.shows_all() => self.lesson.lab_staging(self.run.lab_task.is_some()),
@@ -434,15 +446,21 @@ impl Page {
 
     /// The request or reply of the reader's client that is being animated.
     #[must_use]
-    pub fn parcel(&self) -> Option<Packet> {
-        let motion = self.lesson.motion.as_ref()?;
-        let (frame, text) = (&self.run.scene.frame, self.run.scene.frame.text);
+    pub fn client_packet(&self) -> Option<Packet> {
+        let motion = self.lesson.transition.as_ref()?;
+        let (frame, text) = (&self.run.scene.frame, self.run.scene.frame.font_size);
         let (left, top, width, _) =
-            reader_client::client(frame, self.settings.narrow, self.settings.on_wall());
+            reader_client::client_box(frame, self.settings.narrow, self.settings.is_projected());
         // Leave room for the values below a server.
         let below = if self.run.details.values.is_empty() { 8.0 } else { text * 1.7 + 8.0 };
-        let travels = motion.travelling()?;
-        reader_client::parcel(&self.run.scene, (left, top, width), travels, below, motion.is_busy())
+        let travels = motion.current_request()?;
+        reader_client::packet_at(
+            &self.run.scene,
+            (left, top, width),
+            travels,
+            below,
+            motion.is_crowded(),
+        )
     }
 
     fn start_over(&mut self) -> Vec<Cmd> {
@@ -451,12 +469,12 @@ impl Page {
         let lesson = Rc::new(player.lesson().clone());
         let was_passed = self.lesson.progress().passed;
         if let Ok(mut player) = Player::open(lesson) {
-            player.remember(ticks);
+            player.restore_ticks(ticks);
             let player = Some(player);
             self.lesson = LessonState { player, was_passed, ..LessonState::default() };
-            self.stand();
+            self.load_stop();
         }
-        self.keep_progress()
+        self.store_progress()
     }
 
     /// Returns to an unfinished task, and discards the presses after it.
@@ -470,54 +488,54 @@ impl Page {
         // Each press made one stop.
         let presses = player.presses().get(..at).unwrap_or_default();
         if let Ok(mut player) = Player::replay(lesson, presses) {
-            player.remember(ticks);
-            (self.lesson.player, self.lesson.typing) = (Some(player), Typing::default());
-            self.stand();
+            player.restore_ticks(ticks);
+            (self.lesson.player, self.lesson.terminal) = (Some(player), LessonTerminal::default());
+            self.load_stop();
         }
-        self.keep_progress()
+        self.store_progress()
     }
 
     /// Follows a link of the last screen.
     fn follow_link(&mut self, at: usize) -> Vec<Cmd> {
-        let Some(link) = self.lesson.screen().and_then(|screen| screen.doors.get(at)) else {
+        let Some(link) = self.lesson.screen().and_then(|screen| screen.next_links.get(at)) else {
             return Vec::new();
         };
-        let (to, opens, lab_task) = (link.to.clone(), link.opens.clone(), LabTask::of(at, link));
+        let (to, opens, lab_task) = (link.to.clone(), link.tools.clone(), LabTask::new(at, link));
         let route = match to {
             LinkTarget::Lesson(id) => Route::Lesson { id, at: None },
             LinkTarget::Map => Route::Map,
             LinkTarget::Situation(id) => Route::Situations { id: Some(id) },
             LinkTarget::Lab(scene) => {
                 let scene = scene.as_ref().zip(self.lesson.player.as_ref());
-                match scene.map(|(name, player)| player.scene(name)) {
+                match scene.map(|(name, player)| player.open_scene(name)) {
                     Some(Ok(world)) => {
-                        self.run = Run::new(Sim::of(world));
+                        self.run = Run::new(Sim::from_world(world));
                         // The scene starts paused, as in the lesson.
-                        self.play.playing = false;
+                        self.playback.playing = false;
                     }
                     Some(Err(error)) => self.notice = Some(Notice::error(error)),
                     // The current run continues.
                     None => {}
                 }
                 self.route = Route::Lab { run: None };
-                self.tab = if lab_task.types { Tab::Console } else { Tab::Node };
-                self.group = lab_task.needs.unwrap_or_default();
+                self.tab = if lab_task.needs_console { Tab::Console } else { Tab::Node };
+                self.group = lab_task.group.unwrap_or_default();
                 self.run.lab_task = Some(lab_task);
-                self.dress_stage();
-                self.jumped();
+                self.update_staging();
+                self.after_seek();
                 self.run.form =
-                    (opens.as_deref() == Some("move")).then(|| Form::new(FormKind::Move, self));
+                    (opens.as_deref() == Some("move")).then(|| Form::new(FormKind::Reshard, self));
                 Route::Lab { run: None }
             }
         };
-        vec![Cmd::Address(route.fragment())]
+        vec![Cmd::Navigate(route.fragment())]
     }
 
     /// Evaluates the checks against the actions that the reader takes in the Lab or on a free
     /// screen.
-    pub(super) fn watch_by_hand(&mut self) {
+    pub(super) fn evaluate_checks(&mut self) {
         if let Some(lab_task) = &mut self.run.lab_task {
-            lab_task.look(self.run.sim.world());
+            lab_task.evaluate(self.run.sim.world());
         }
         if !matches!(self.route, Route::Lesson { .. }) || !self.lesson.is_free() {
             return;
@@ -525,18 +543,18 @@ impl Page {
         if let Some(player) = &mut self.lesson.player
             && player.observe(self.run.sim.world())
         {
-            let keep = self.keep_progress();
-            self.later.extend(keep);
+            let keep = self.store_progress();
+            self.deferred.extend(keep);
         }
     }
 
-    pub(super) fn keep_progress(&self) -> Vec<Cmd> {
+    pub(super) fn store_progress(&self) -> Vec<Cmd> {
         let Some(player) = &self.lesson.player else { return Vec::new() };
         let id = &player.lesson().id;
-        if id == STORY {
+        if id == START_STORY_ID {
             return Vec::new();
         }
-        vec![Cmd::Remember(format!("lesson-{id}"), self.lesson.progress().written())]
+        vec![Cmd::Store(format!("lesson-{id}"), self.lesson.progress().encode())]
     }
 }
 

@@ -12,9 +12,9 @@ impl LessonState {
         // The Lab keeps showing versions after a lesson about them.
         let player = self.player.as_ref().filter(|_| has_task);
         let mut screens = player.into_iter().flat_map(|player| &player.lesson().screens);
-        let is_shown = screens.any(|screen| screen.clock.show.contains(&Layer::Version));
+        let is_shown = screens.any(|screen| screen.plan.show.contains(&Layer::Version));
         let also = if is_shown { vec![Layer::Version] } else { Vec::new() };
-        Staging { also, since: Instant::NEVER, ..Staging::default() }
+        Staging { extra_layers: also, since: Instant::NEVER, ..Staging::default() }
     }
 
     /// The layers and highlights of the shown stop, or of the animation towards the next one.
@@ -26,10 +26,10 @@ impl LessonState {
         // The layers of an answer would give it away, so they wait for the end of the animation.
         // Votes and lost writes are the exception: they only show what has just happened, and would
         // be missed otherwise.
-        let target = self.motion.as_ref().and_then(|motion| player.stops().get(motion.stop));
+        let target = self.transition.as_ref().and_then(|motion| player.stops().get(motion.stop));
         let stop = target.unwrap_or(shown);
         let is_animating = target.is_some();
-        let reveals_answer = is_animating && matches!(stop.face, StopContent::Answered { .. });
+        let reveals_answer = is_animating && matches!(stop.content, StopContent::Answered { .. });
         let drawn = if reveals_answer { shown } else { stop };
         let mut layers: Vec<Layer> = player.layers(drawn).into_iter().cloned().collect();
         if reveals_answer {
@@ -37,29 +37,29 @@ impl LessonState {
             layers.extend(player.layers(stop).into_iter().filter(happens).cloned());
         }
         let asks =
-            matches!(stop.face, StopContent::Asked(_)) || player.screen(stop).quizzes.is_empty();
+            matches!(stop.content, StopContent::Asked(_)) || player.screen(stop).quizzes.is_empty();
         let is_apart = layers.iter().any(|layer| matches!(layer, Layer::Between(..)));
         Staging {
             layers: Some(layers),
-            points: if is_animating { Vec::new() } else { player.points(stop).to_vec() },
+            highlights: if is_animating { Vec::new() } else { player.highlights(stop).to_vec() },
             // A ring adds nothing when only two servers are shown.
             ringed: asks && !is_animating && !is_apart,
             since: stop.from,
             // The client's slot map changes only once the reply has arrived.
-            you: self.animated_client(stop).or_else(|| {
-                if shown.run == stop.run { shown.you.clone() } else { stop.you.clone() }
+            client: self.animated_client(stop).or_else(|| {
+                if shown.run == stop.run { shown.client.clone() } else { stop.client.clone() }
             }),
-            pointed: self.pointed,
-            sparse: settings.narrow || settings.on_wall(),
+            hovered: self.hovered_port,
+            sparse: settings.narrow || settings.is_projected(),
             is_test: player.is_test(stop),
-            also: Vec::new(),
+            extra_layers: Vec::new(),
         }
     }
 
     /// The state of the reader's client after the replies that have been animated so far.
     fn animated_client(&self, stop: &Stop) -> Option<ReaderClient> {
-        let heard = self.motion.as_ref()?.heard()?;
-        let mut learned = stop.learned.iter().rev();
+        let heard = self.transition.as_ref()?.last_reply()?;
+        let mut learned = stop.client_history.iter().rev();
         learned.find(|(asked_at, _)| *asked_at <= heard).map(|(_, you)| you.clone())
     }
 }

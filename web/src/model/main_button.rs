@@ -1,7 +1,7 @@
 //! The button that a clicker presses: the first main button that the lesson or the projector view shows.
 
 use slotscope_core::sim::Action;
-use slotscope_tutorial::{ActionButton, Check, Press, StopContent, plain};
+use slotscope_tutorial::{ActionButton, Check, Press, StopContent, plain_text};
 
 use crate::{
     i18n::Messages,
@@ -23,17 +23,17 @@ impl Page {
     /// The label of the main button, in a lesson or in the Lab on a projector.
     #[must_use]
     pub fn main_button_label(&self, messages: &Messages) -> Option<String> {
-        if self.is_on_wall() {
+        if self.is_lab_projected() {
             let port = |host| self.run.picture.port(host).to_string();
-            return Some(match &self.run.coming {
-                Some(NextPress::Deed(Action::Kill(host))) => {
+            return Some(match &self.run.next_press {
+                Some(NextPress::Apply(Action::Kill(host))) => {
                     t!(messages, "kill", port = port(*host))
                 }
-                Some(NextPress::Deed(Action::Restart(host))) => {
+                Some(NextPress::Apply(Action::Restart(host))) => {
                     t!(messages, "restart", port = port(*host))
                 }
-                Some(NextPress::Deed(_)) => t!(messages, "heal"),
-                Some(NextPress::News(_)) | None => t!(messages, "click-on"),
+                Some(NextPress::Apply(_)) => t!(messages, "heal"),
+                Some(NextPress::PlayUntil(_)) | None => t!(messages, "click-on"),
             });
         }
         Some(match self.main_button()?.label {
@@ -45,20 +45,23 @@ impl Page {
     /// The lesson's main button. There is none where the user has to choose an answer, a value or a link.
     pub(super) fn main_button(&self) -> Option<MainButton> {
         let lesson = &self.lesson;
-        let (screen, stop) = lesson.screen().zip(lesson.stop()).filter(|_| self.route.is_told())?;
-        let (id, msg) = match stop.face {
-            _ if lesson.motion.is_some() => ("skip", LessonMsg::Skipped),
-            _ if lesson.looks_back() && lesson.left_open() => ("take-up", LessonMsg::TakenUp),
-            _ if lesson.looks_back() => ("forth", LessonMsg::Forth),
+        let (screen, stop) =
+            lesson.screen().zip(lesson.stop()).filter(|_| self.route.is_lesson())?;
+        let (id, msg) = match stop.content {
+            _ if lesson.transition.is_some() => ("skip", LessonMsg::SkipAnimation),
+            _ if lesson.is_reviewing() && lesson.has_unfinished_task() => {
+                ("take-up", LessonMsg::ResumeTask)
+            }
+            _ if lesson.is_reviewing() => ("forth", LessonMsg::Forward),
             StopContent::Asked(_) => return None,
             StopContent::Answered { quiz: 0, choice, right: Some(right) }
                 if choice != right && screen.quizzes.len() > 1 =>
             {
-                ("another-case", LessonMsg::Pressed(Press::Again))
+                ("another-case", LessonMsg::Pressed(Press::SecondQuiz))
             }
-            _ if !screen.doors.is_empty() => return None,
+            _ if !screen.next_links.is_empty() => return None,
             _ => {
-                let buttons = || screen.deeds.iter().enumerate();
+                let buttons = || screen.buttons.iter().enumerate();
                 let advancing = buttons().find(|(_, button)| button.task.is_none());
                 let mut shown =
                     buttons().filter(|(_, button)| button.task.is_some()).chain(advancing);
@@ -68,7 +71,7 @@ impl Page {
                 }
                 (
                     if lesson.has_work_left() { "leave-open" } else { "go-on" },
-                    LessonMsg::Pressed(Press::On),
+                    LessonMsg::Pressed(Press::Next),
                 )
             }
         };
@@ -77,17 +80,20 @@ impl Page {
 
     /// An action with the current values of its text fields. `None` if it offers a choice of values.
     fn action_button(&self, index: usize, button: &ActionButton) -> Option<MainButton> {
-        if button.blanks.first().is_some_and(|blank| blank.picks) {
+        if button.inputs.first().is_some_and(|blank| blank.is_picker) {
             return None;
         }
-        let values = button.blanks.iter().enumerate().map(|(field, blank)| {
+        let values = button.inputs.iter().enumerate().map(|(field, blank)| {
             let value = self.lesson.fields.get(&(index, field)).or(blank.values.first());
             (blank.name.clone(), value.cloned().unwrap_or_default())
         });
-        let press =
-            if button.acts.is_empty() { Press::On } else { Press::Deed(index, values.collect()) };
+        let press = if button.actions.is_empty() {
+            Press::Next
+        } else {
+            Press::Button(index, values.collect())
+        };
         Some(MainButton {
-            label: Label::Text(plain(&button.label)),
+            label: Label::Text(plain_text(&button.label)),
             msg: LessonMsg::Pressed(press),
         })
     }
@@ -105,9 +111,9 @@ impl LessonState {
         } else if screen.checks.iter().any(is_task) {
             screen.checks.iter().any(|check| is_task(check) && is_unmet(check))
         } else {
-            (0..)
-                .zip(&screen.deeds)
-                .any(|(index, button)| button.task.is_some() && !stop.done.contains(&index))
+            (0..).zip(&screen.buttons).any(|(index, button)| {
+                button.task.is_some() && !stop.ticked_buttons.contains(&index)
+            })
         }
     }
 }

@@ -3,7 +3,6 @@
 //! The model never touches the browser. Side effects (URL, clipboard, storage, network) are
 //! returned as a list of [`Cmd`], so all of it can be tested on the host.
 
-mod act;
 mod addresses;
 mod answer;
 mod attach;
@@ -19,26 +18,26 @@ mod lab_actions;
 mod lab_task;
 mod lesson;
 mod lesson_staging;
+mod lesson_terminal;
 mod line_history;
-mod log;
+mod log_explainer;
 mod main_button;
-mod motion;
 mod msg;
 mod playback;
 mod progress;
 mod progress_transfer;
+mod quick_actions;
 mod route;
 mod run;
 mod runs;
 mod settings;
 mod share;
-mod typing;
+mod transition;
 mod update;
 mod user_actions;
 mod versions;
 
-pub use act::{QuickAction, Side, Tool, manager_line, spelt_out};
-pub use answer::Answer;
+pub use answer::WhyAnswer;
 pub use attach::{AttachState, Attached};
 pub use clicker::NextPress;
 pub use console::{Console, ConsoleError, KeyLocation};
@@ -51,31 +50,35 @@ pub use iframe::{
     LessonScreenState, LineCost,
 };
 pub use lab_actions::{
-    Form, FormField, FormKind, Group, SETTINGS, is_stranger, pasted_machines, usual,
+    ActionGroup, Form, FormField, FormKind, SETTINGS, default_setting, has_no_peers,
+    pasted_machines,
 };
 pub use lab_task::LabTask;
-pub use lesson::{LessonState, STORY};
+pub use lesson::{LessonState, START_STORY_ID};
+pub use lesson_terminal::{LessonTerminal, TerminalMsg};
 pub use line_history::{HistoryCursor, Recall};
-pub use log::{FIELD_CHARS, LogMsg, Pasted};
+pub use log_explainer::{FIELD_CHARS_MAX, LogExplainer, LogMsg};
 pub use main_button::is_task;
-pub use motion::Motion;
 pub use msg::{ClockMsg, Cmd, ConsoleMsg, FormMsg, LessonMsg, Msg};
-pub use playback::{FIXED, Playback, Speed, Tempo, TempoWhy};
-pub use progress::{Progress, Status, next_lesson};
+pub use playback::{FIXED_SPEEDS, Playback, Speed, Tempo, TempoReason};
+pub use progress::{LessonStatus, Progress, next_lesson};
 pub use progress_transfer::ProgressTransfer;
+pub use quick_actions::{QuickAction, Side, Tool, expand_node_ref, manager_line};
 pub use route::{Query, Route};
-pub use run::{Beside, Judgement, Run};
+pub use run::{ComparedRun, Judgement, Run};
 pub use settings::{Settings, Theme};
 pub use share::ShareScope;
-pub use typing::{Typing, TypingMsg};
-pub use versions::{SERVERS_KEY, VERSIONS, VersionMsg, kept_version};
+pub use transition::Transition;
+pub use versions::{READER_VERSION_KEY, VERSIONS, VersionMsg, parse_reader_version};
 
 use slotscope_core::{
     explain::Why,
     sim::{Action, Flight, FlightKind, HostIdx, NodePlan, Plan, Runs},
     time::Instant,
 };
-use slotscope_tutorial::{About, Entry, Highlight, Layer, Situation, versions::LocalizedFact};
+use slotscope_tutorial::{
+    CourseEntry, FeaturedDecision, Highlight, Layer, Situation, versions::LocalizedFact,
+};
 
 use crate::{
     scene::Staging,
@@ -107,16 +110,16 @@ pub enum WhyQuestion {
     /// Why a node has not done something yet.
     Question(HostIdx, Why),
     /// How a write was lost: the index of the application, and the number of the write.
-    Loss(u16, u64),
+    LostWrite(u16, u64),
     /// A decision that no longer happens, because an earlier action was added or undone.
-    Gone,
+    Obsolete,
 }
 
-impl From<About> for WhyQuestion {
-    fn from(about: About) -> Self {
+impl From<FeaturedDecision> for WhyQuestion {
+    fn from(about: FeaturedDecision) -> Self {
         match about {
-            About::Decided(seq) => Self::Record(seq),
-            About::Asked(host, why) => Self::Question(host, why),
+            FeaturedDecision::Decided(seq) => Self::Record(seq),
+            FeaturedDecision::Asked(host, why) => Self::Question(host, why),
         }
     }
 }
@@ -125,15 +128,15 @@ impl From<About> for WhyQuestion {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Overlay {
     /// The keyboard shortcuts.
-    Keys,
+    Shortcuts,
     /// The symbols of the timeline.
-    Signs,
+    TimelineLegend,
     /// About this run.
-    Run,
+    RunInfo,
     /// Import and export.
     Files,
     /// The worksheet: the same lesson on real servers.
-    Hands,
+    Worksheet,
     /// The version that the cluster simulates, and the version that the reader runs.
     Versions,
     /// A black screen, so that the class looks at the speaker.
@@ -154,49 +157,49 @@ pub enum Notice {
     /// The Lab has opened on the cluster of a drill.
     FromDrill,
     /// No notable event happens within the next minute.
-    Quiet,
+    NoEventAhead,
     /// Lines for a terminal are in the clipboard.
     LinesCopied,
     /// Some other text is in the clipboard.
     TextCopied,
     /// The run's link is in the clipboard.
-    Copied {
+    LinkCopied {
         /// How many other runs the link includes.
-        carried: usize,
+        included: usize,
         /// How many other runs it omits.
         left_out: usize,
     },
     /// The browser denied access to the clipboard. Holds the text, to be copied by hand.
-    NotCopied(String),
+    ClipboardDenied(String),
     /// The run is too long for a link, and was saved.
     Saved,
     /// The link would reveal the addresses of a pasted cluster.
-    TellsAddresses(ShareScope),
+    RevealsAddresses(ShareScope),
     /// A form has an invalid value.
-    Unclear,
+    InvalidForm,
     /// The lesson could not be loaded.
     LessonMissing(String),
     /// The browser denied access to its storage.
-    NotKept,
+    StorageDenied,
     /// The stored progress of this lesson is from an unknown version.
     ProgressOld,
     /// The result of a progress transfer, as a message id.
-    Luggage(&'static str),
+    ProgressTransfer(&'static str),
     /// The cluster manager has exited.
-    Ended {
+    ManagerExited {
         /// Its subcommand.
-        job: String,
+        subcommand: String,
         /// Whether it succeeded.
-        good: bool,
+        succeeded: bool,
     },
     /// An unexpected error, such as a simulation that could not start.
-    Core(String),
+    Error(String),
 }
 
 impl Notice {
     /// Reports an unexpected error.
     pub fn error(error: impl std::fmt::Display) -> Self {
-        Self::Core(error.to_string())
+        Self::Error(error.to_string())
     }
 }
 
@@ -212,7 +215,7 @@ pub struct Page {
     /// The run on the stage.
     pub run: Run,
     /// The clock.
-    pub play: Playback,
+    pub playback: Playback,
     /// The layers and highlights of the stage.
     pub staging: Staging,
     /// The open tab of the inspector.
@@ -220,9 +223,9 @@ pub struct Page {
     /// The Lab's console.
     pub console: Console,
     /// The open group of Lab actions.
-    pub group: Group,
+    pub group: ActionGroup,
     /// The `CLUSTER NODES` output that the reader pasted last.
-    pub pasted: String,
+    pub pasted_nodes: String,
     /// The open dialog.
     pub overlay: Option<Overlay>,
     /// The current notification.
@@ -230,13 +233,13 @@ pub struct Page {
     /// The lesson, or the start story.
     pub lesson: LessonState,
     /// The course map: each lesson with the reader's status.
-    pub map: Vec<(Entry, Status)>,
+    pub course_map: Vec<(CourseEntry, LessonStatus)>,
     /// The prepared situations; empty until they are loaded.
     pub situations: Vec<Situation>,
     /// The facts that differ between versions; empty until they are loaded.
-    pub by_version: Vec<LocalizedFact>,
+    pub version_facts: Vec<LocalizedFact>,
     /// The screen that explains logs.
-    pub pasted_log: Pasted,
+    pub log_explainer: LogExplainer,
     /// The drill screens.
     pub drills: Drills,
     /// The screen that shows a live cluster.
@@ -244,7 +247,7 @@ pub struct Page {
     /// Set by a class page that embeds this page.
     pub frame_mode: FrameMode,
     /// Commands to execute after the next frame.
-    pub later: Vec<Cmd>,
+    pub deferred: Vec<Cmd>,
 }
 
 impl Page {
@@ -253,44 +256,44 @@ impl Page {
     /// # Errors
     /// The simulation could not start.
     pub fn new(settings: Settings, seed: u64) -> Result<Self, StartError> {
-        let plan = versions::for_reader(lab_plan(seed), settings.servers);
+        let plan = versions::with_reader_version(lab_plan(seed), settings.reader_version);
         let mut page = Self {
             settings,
             route: Route::Start,
-            run: Run::new(opened(plan)?),
-            play: Playback::default(),
+            run: Run::new(start_sim(plan)?),
+            playback: Playback::default(),
             staging: Staging::default(),
             tab: Tab::Node,
             console: Console::default(),
-            group: Group::default(),
-            pasted: String::new(),
+            group: ActionGroup::default(),
+            pasted_nodes: String::new(),
             overlay: None,
             notice: None,
             lesson: LessonState::default(),
-            map: Vec::new(),
+            course_map: Vec::new(),
             situations: Vec::new(),
-            by_version: Vec::new(),
-            pasted_log: Pasted::default(),
+            version_facts: Vec::new(),
+            log_explainer: LogExplainer::default(),
             drills: Drills::default(),
             attached: Attached::default(),
             frame_mode: FrameMode::Free,
-            later: Vec::new(),
+            deferred: Vec::new(),
         };
-        page.dress_stage();
-        page.jumped();
+        page.update_staging();
+        page.after_seek();
         Ok(page)
     }
 
     /// Recomputes everything that is drawn from the current state of the simulation.
-    pub fn look(&mut self) {
+    pub fn refresh(&mut self) {
         if self.route == Route::Attach {
-            return self.look_at_living();
+            return self.refresh_live_cluster();
         }
-        self.run.look(&self.settings, &self.route, &self.staging);
-        if let Some(motion) = &self.lesson.motion {
-            motion.hide_travelling(&mut self.run.details.talks);
+        self.run.refresh(&self.settings, &self.route, &self.staging);
+        if let Some(motion) = &self.lesson.transition {
+            motion.hide_pending(&mut self.run.details.exchanges);
         }
-        self.watch_by_hand();
+        self.evaluate_checks();
     }
 
     /// The in-flight messages to draw while the run is paused. A lesson shows only those between
@@ -304,17 +307,18 @@ impl Page {
         let mut flights = run.sim.world().flights();
         if !matches!(self.route, Route::Lab { .. }) {
             let port = |host| run.picture.port(host);
-            let is_highlighted = |host| self.staging.points.contains(&Highlight::Node(port(host)));
+            let is_highlighted =
+                |host| self.staging.highlights.contains(&Highlight::Node(port(host)));
             flights.retain(|flight| {
                 is_highlighted(flight.from)
                     && is_highlighted(flight.to)
                     // The symbol of the vote is drawn in that place.
                     && !(self.staging.shows(&Layer::Ballot)
                         && run.scene.has_voted(flight.from, flight.to))
-                    && self.staging.follows(flight.kind, port(flight.from), port(flight.to))
+                    && self.staging.shows_heartbeat(flight.kind, port(flight.from), port(flight.to))
             });
         }
-        if self.is_on_wall() {
+        if self.is_lab_projected() {
             let shown_kinds = [FlightKind::Fail, FlightKind::AuthRequest, FlightKind::AuthAck];
             flights.retain(|flight| shown_kinds.contains(&flight.kind));
         }
@@ -331,7 +335,7 @@ impl Page {
     #[must_use]
     pub const fn has_lanes(&self) -> bool {
         let settings = &self.settings;
-        settings.lanes && !settings.narrow && !settings.excerpt && self.run.beside.is_none()
+        settings.lanes && !settings.narrow && !settings.embedded && self.run.beside.is_none()
     }
 
     /// The moment on the screen.
@@ -341,25 +345,25 @@ impl Page {
     }
 
     /// Replaces the run on the stage, and drops its branches.
-    pub fn show(&mut self, sim: Sim) {
+    pub fn replace_run(&mut self, sim: Sim) {
         self.run = Run::new(sim);
-        self.jumped();
+        self.after_seek();
     }
 
     /// Replaces the run on the stage. If the reader acted in the old run, it is kept as a branch.
-    pub(crate) fn change(&mut self, sim: Sim) {
+    pub(crate) fn switch_run(&mut self, sim: Sim) {
         let old = core::mem::replace(&mut self.run, Run::new(sim));
-        self.run.branches = old.set_aside();
+        self.run.branches = old.into_branches();
         self.tab = Tab::Node;
         self.overlay = None;
-        self.jumped();
+        self.after_seek();
     }
 
     /// Must be called after the time has changed other than by playing.
-    pub(crate) fn jumped(&mut self) {
-        self.run.jumped();
-        self.play.clock_us = self.run.sim.now().as_micros();
-        self.look();
+    pub(crate) fn after_seek(&mut self) {
+        self.run.after_seek();
+        self.playback.clock_us = self.run.sim.now().as_micros();
+        self.refresh();
     }
 
     /// Applies an action at the current time.
@@ -370,19 +374,19 @@ impl Page {
     /// Applies several actions at the same instant.
     pub fn act_all(&mut self, actions: Vec<Action>) {
         self.run.act(actions);
-        self.look();
+        self.refresh();
     }
 }
 
 /// Starts a run and skips its first seconds, during which a new cluster does not serve clients yet.
-fn opened(plan: Plan) -> Result<Sim, StartError> {
+fn start_sim(plan: Plan) -> Result<Sim, StartError> {
     // A pasted cluster may be in the middle of a failover, which must not be skipped.
     let is_failed_master = |node: &NodePlan| {
         !node.slots.is_empty() && matches!(&node.runs, Runs::Known(known) if known.is_down())
     };
     let at_ms =
         if plan.nodes.iter().any(is_failed_master) { OPENING_IN_FAILOVER_MS } else { OPENING_MS };
-    Sim::open(plan, &[], Instant::from_millis(at_ms))
+    Sim::replay(plan, &[], Instant::from_millis(at_ms))
 }
 
 /// The time at which a new run opens. The reader can still seek back to zero.

@@ -1,11 +1,14 @@
 //! The inputs ([`Msg`]) and outputs ([`Cmd`]) of the model.
 
 use slotscope_core::{explain::Why, sim::HostIdx, time::Instant};
-use slotscope_tutorial::{Entry, Lesson, LineRequest, Press, Situation, versions::LocalizedFact};
+use slotscope_tutorial::{
+    CourseEntry, Lesson, LineRequest, Press, Situation, versions::LocalizedFact,
+};
 
 use super::{
-    DrillMsg, Export, FormKind, FrameEvent, FrameRequest, Group, LogMsg, Notice, Overlay,
-    ProgressTransfer, QuickAction, Route, ShareScope, Speed, Status, Tab, TypingMsg, VersionMsg,
+    ActionGroup, DrillMsg, Export, FormKind, FrameEvent, FrameRequest, LessonStatus, LogMsg,
+    Notice, Overlay, ProgressTransfer, QuickAction, Route, ShareScope, Speed, Tab, TerminalMsg,
+    VersionMsg,
 };
 use crate::{i18n::Lang, source::report::Report, worker::drill::Focus};
 
@@ -13,109 +16,109 @@ use crate::{i18n::Lang, source::report::Report, worker::drill::Focus};
 #[derive(Clone, Debug)]
 pub enum Msg {
     /// The URL fragment has changed, or the page has opened with it.
-    Went(String),
+    UrlChanged(String),
     /// Go to another screen.
-    Sent(Route),
+    Navigate(Route),
     /// A node was clicked. A second click deselects it.
-    NodeChosen(HostIdx),
+    NodeClicked(HostIdx),
     /// A node was selected with the keyboard.
     NodeFocused(HostIdx),
     /// The background of the stage was clicked, or Escape was pressed.
-    LetGo,
+    Dismiss,
     /// Show the cluster as the next node sees it; after the last node, as it really is.
-    EyesTurned {
+    NextObserver {
         /// Go straight back to the real state.
-        god: bool,
+        reset: bool,
     },
     /// Apply an action, or pick up its tool.
-    Did(QuickAction),
+    QuickAction(QuickAction),
     /// The sides of a partition were confirmed.
-    WallBuilt,
+    ConfirmPartition,
     /// Open another group of actions.
-    GroupChosen(Group),
+    SelectGroup(ActionGroup),
     /// Show all tools, although the lesson's task needs only some.
-    AllToolsWanted,
+    ShowAllTools,
     /// A message for the form of an action.
     Form(FormMsg),
     /// Switch to the branch with this id.
-    BranchChosen(u32),
+    SelectBranch(u32),
     /// Show this branch beside the current one; `None` ends the comparison.
-    Compared(Option<u32>),
+    CompareBranch(Option<u32>),
     /// A message for the playback controls.
     Clock(ClockMsg),
     /// Open a tab of the inspector.
-    TabChosen(Tab),
+    SelectTab(Tab),
     /// Ask a node why something has not happened.
-    Asked(HostIdx, Why),
+    AskWhy(HostIdx, Why),
     /// `W` was pressed: explain the selected node's last decision, or on a second press its current
     /// state.
     WhyPressed,
     /// Open the run in which the decision on the Why card goes the other way.
-    Turned,
+    OpenCounterfactual,
     /// Show only the log of this node; `None` shows all.
-    LogFiltered(Option<HostIdx>),
+    FilterLog(Option<HostIdx>),
     /// A language was chosen.
-    LangChosen(Lang),
+    SetLang(Lang),
     /// Switch between the light and the dark theme.
-    ThemeFlipped,
+    ToggleTheme,
     /// Show the cluster as the node with this port sees it; `None` shows the real state.
-    EyesChosen(Option<u16>),
+    SetObserver(Option<u16>),
     /// Switch projector mode on or off.
-    ProfileFlipped,
+    ToggleProjector,
     /// Show or hide the lanes of the timeline.
-    LanesFlipped,
+    ToggleLanes,
     /// Open a dialog; `None` closes it.
-    Overlaid(Option<Overlay>),
+    SetOverlay(Option<Overlay>),
     /// Download an export.
-    FileWanted(Export),
+    Export(Export),
     /// Copy the link to this run, unless it would reveal addresses.
-    SharePressed,
+    Share,
     /// Copy a link, without warning about addresses.
-    Shared(ShareScope),
+    ShareConfirmed(ShareScope),
     /// Open the embedded run in a full page.
-    WantedInFull,
+    OpenFullPage,
     /// Copy the HTML that embeds this run in an article.
-    ExcerptCopied,
+    CopyEmbedCode,
     /// A request from the class page that embeds this page.
-    Wished(FrameRequest),
+    FrameRequest(FrameRequest),
     /// Show a notification.
-    Noticed(Notice),
+    ShowNotice(Notice),
     /// Close the notification.
-    NoticeClosed,
+    CloseNotice,
     /// Start a new run.
-    Restarted,
+    Restart,
     /// The reader has opened a file with a run.
-    FileOpened(String),
+    ImportRun(String),
     /// Export the progress for another browser.
-    ProgressWanted(ProgressTransfer),
+    ExportProgress(ProgressTransfer),
     /// Import the progress from the contents of a file.
-    ProgressBrought(String),
+    ImportProgress(String),
     /// Open the situation with this index.
-    SituationChosen(usize),
+    OpenSituation(usize),
     /// Open the situation with this index, with and without the rule that it demonstrates.
-    RuleChosen(usize),
+    CompareWithoutRule(usize),
     /// The situations have been loaded.
-    SituationsCame(Vec<Situation>),
+    SituationsLoaded(Vec<Situation>),
     /// A message about server versions.
     Version(VersionMsg),
     /// The facts about versions have been loaded in this language.
-    FactsCame(Lang, Vec<LocalizedFact>),
+    VersionFactsLoaded(Lang, Vec<LocalizedFact>),
     /// A message for the screen that explains logs.
     Log(LogMsg),
     /// A message for the drill screens.
     Drill(DrillMsg),
     /// The latest state of the live cluster; `None` if `slotscope attach` did not answer.
-    Heard(Option<Box<Report>>),
+    LiveReport(Option<Box<Report>>),
     /// Simulate a copy of the live cluster in the Lab.
-    CopyWanted,
+    SimulateLiveCluster,
     /// Explain a lost write: the index of the application, and the number of the write.
-    LossAsked(u16, u64),
+    ExplainLostWrite(u16, u64),
     /// A message for the console.
     Console(ConsoleMsg),
     /// A message for the lesson.
     Lesson(LessonMsg),
     /// A message for the terminal of a lesson's task.
-    Typing(TypingMsg),
+    Terminal(TerminalMsg),
     /// The window was resized.
     Resized {
         /// Whether it now has the width of a phone.
@@ -127,22 +130,22 @@ pub enum Msg {
 #[derive(Clone, Debug)]
 pub enum FormMsg {
     /// Open the form for an action that needs parameters.
-    Opened(FormKind),
+    Open(FormKind),
     /// The field with this index has a new value.
-    Filled(usize, String),
+    SetField(usize, String),
     /// Submit the form.
-    Done,
+    Submit,
 }
 
 /// A message for the playback controls.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum ClockMsg {
     /// Play or pause.
-    Play,
+    TogglePlay,
     /// The forward key of a presentation clicker.
-    On,
+    ClickerForward,
     /// The back key of a presentation clicker.
-    Back,
+    ClickerBack,
     /// One step.
     Step,
     /// One step back.
@@ -164,12 +167,12 @@ pub enum ClockMsg {
     /// A speed was chosen.
     Speed(Speed),
     /// Zoom the timeline.
-    Zoomed {
+    Zoom {
         /// Zoom in rather than out.
         closer: bool,
     },
     /// Select the next slower or faster speed.
-    Shift {
+    ShiftSpeed {
         /// Faster.
         up: bool,
     },
@@ -179,101 +182,101 @@ pub enum ClockMsg {
 #[derive(Clone, Debug)]
 pub enum ConsoleMsg {
     /// Open and focus the console.
-    Opened,
+    Open,
     /// The input line has changed.
-    Typed(String),
+    Input(String),
     /// A button appends this text to the line.
-    Piece(&'static str),
+    Append(&'static str),
     /// Complete the last word.
     Complete,
     /// Interrupt the running program (Ctrl-C).
-    Interrupted,
+    Interrupt,
     /// Run the input line.
-    Entered,
+    Submit,
     /// Run this suggested line.
-    Ready(String),
+    Run(String),
     /// Recall the previous line of the history.
     Earlier,
     /// Recall the next line of the history.
     Later,
     /// Switch the following of redirections on or off.
-    FollowFlipped,
+    ToggleFollowRedirects,
 }
 
 /// A message for the lesson.
 #[derive(Clone, Debug)]
 pub enum LessonMsg {
     /// A lesson has been loaded, with its stored progress.
-    Came(Box<Lesson>, Option<String>),
+    Loaded(Box<Lesson>, Option<String>),
     /// A file of the course could not be loaded, for this reason.
-    Lost(String),
+    LoadFailed(String),
     /// The course map has been loaded, with the status of each lesson.
-    Map(Vec<(Entry, Status)>),
+    MapLoaded(Vec<(CourseEntry, LessonStatus)>),
     /// The reader pressed an answer, an action button, or Next.
     Pressed(Press),
     /// Skip the running animation.
-    Skipped,
+    SkipAnimation,
     /// Review the previous screen.
     Back,
     /// Go forward again while reviewing.
-    Forth,
+    Forward,
     /// Replay the animation that led here.
-    SeenAgain,
+    ReplayAnimation,
     /// A field has changed: the index of its button, its own index, and its text.
-    Field(usize, usize, String),
+    SetField(usize, usize, String),
     /// Reveal the next hint of the check with this id.
     Hint(String),
     /// The pointer is on a server, on the stage or among the answers.
-    Pointed(Option<u16>),
+    Hover(Option<u16>),
     /// The pointer has moved, so hovering is now intentional.
-    Aimed,
+    PointerMoved,
     /// Start the lesson over.
-    StartedOver,
+    StartOver,
     /// Resume the unfinished task of this screen.
-    TakenUp,
+    ResumeTask,
     /// Follow the link with this index on the last screen.
-    Door(usize),
+    FollowLink(usize),
     /// Copy the shell commands of the lesson.
-    LinesCopied,
+    CopyCommands,
 }
 
 /// A side effect that the model asks the browser to perform.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Cmd {
     /// Store a value under a key. Writes are debounced.
-    Remember(String, String),
+    Store(String, String),
     /// Export or import the stored progress.
-    Carry(ProgressTransfer),
+    TransferProgress(ProgressTransfer),
     /// Close the notification after a delay.
-    CloseNotice,
+    CloseNoticeLater,
     /// Navigate to this fragment.
-    Address(String),
+    Navigate(String),
     /// Replace the URL's fragment without navigating.
-    Readdress(String),
+    ReplaceFragment(String),
     /// Opens a URL fragment without adding to the browser's history.
     Redirect(String),
     /// After the next render, scroll to a drill's newest output and move the focus.
-    ShowDrill(Option<Focus>),
+    RevealDrillOutput(Option<Focus>),
     /// Run a line of a lesson's terminal in the worker.
     RunLine(Box<LineRequest>),
     /// Download a file: its name and its text.
-    Save(String, String),
+    Download(String, String),
     /// Create an export and download it.
-    Make(Export),
+    Export(Export),
     /// Copy the page's URL with this fragment.
     CopyLink(String),
     /// Put this text into the clipboard.
     Copy(String),
     /// Copy the shell commands of a lesson, below a warning.
-    CopyTyped(String),
+    CopyCommands(String),
     /// Copy the HTML that embeds the page with this query and fragment.
-    CopyExcerpt(String),
+    CopyEmbedCode(String),
     /// Open the page with this query and fragment in a new window.
-    Open(String),
+    OpenWindow(String),
     /// Send an event to the class page that embeds this page.
-    Tell(FrameEvent),
+    PostToParent(FrameEvent),
     /// Fetch a lesson.
-    Fetch {
+    FetchLesson {
         /// Two digits.
         id: String,
         /// Its language.
@@ -284,11 +287,11 @@ pub enum Cmd {
     /// Fetch the situations.
     FetchSituations(Lang),
     /// Have the worker explain the reader's logs.
-    Explain(Lang),
+    ExplainLogs(Lang),
     /// Add this log as a file, because it is too long for the text field.
-    Bring(String),
+    AddLogFile(String),
     /// Poll `slotscope attach` for the state of the live cluster.
-    Listen {
+    PollLiveCluster {
         /// Wait for a state that is newer than this one.
         since: u64,
         /// The delay before the request.
@@ -297,5 +300,5 @@ pub enum Cmd {
     /// Focus the console's input line, or the text field of an open form.
     FocusConsole,
     /// Focus the node with this port.
-    Focus(u16),
+    FocusNode(u16),
 }

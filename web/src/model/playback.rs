@@ -8,7 +8,7 @@ use crate::{
 };
 
 /// The selectable speeds, as simulated time per screen time.
-pub const FIXED: [(&str, f64); 9] = [
+pub const FIXED_SPEEDS: [(&str, f64); 9] = [
     ("0.05", 0.05),
     ("0.1", 0.1),
     ("0.25", 0.25),
@@ -26,7 +26,7 @@ pub enum Speed {
     /// Slow around decisions, fast while waiting.
     #[default]
     Auto,
-    /// An index into [`FIXED`].
+    /// An index into [`FIXED_SPEEDS`].
     Fixed(usize),
 }
 
@@ -36,16 +36,16 @@ impl Speed {
     pub fn id(self) -> &'static str {
         match self {
             Self::Auto => "auto",
-            Self::Fixed(n) => FIXED.get(n).map_or("1", |f| f.0),
+            Self::Fixed(n) => FIXED_SPEEDS.get(n).map_or("1", |f| f.0),
         }
     }
 
     /// The inverse of [`Speed::id`].
     #[must_use]
-    pub fn of_id(id: &str) -> Option<Self> {
+    pub fn from_id(id: &str) -> Option<Self> {
         match id {
             "auto" => Some(Self::Auto),
-            _ => FIXED.iter().position(|f| f.0 == id).map(Self::Fixed),
+            _ => FIXED_SPEEDS.iter().position(|f| f.0 == id).map(Self::Fixed),
         }
     }
 
@@ -56,16 +56,16 @@ impl Speed {
             Self::Auto => 4,
             Self::Fixed(n) => n,
         };
-        Self::Fixed(if up { (at + 1).min(FIXED.len() - 1) } else { at.saturating_sub(1) })
+        Self::Fixed(if up { (at + 1).min(FIXED_SPEEDS.len() - 1) } else { at.saturating_sub(1) })
     }
 }
 
 /// The reason for the automatic speed.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum TempoWhy {
+pub enum TempoReason {
     /// Nothing special.
     #[default]
-    Plain,
+    Normal,
     /// An important message is in flight.
     Decisive,
     /// A replica is waiting to start its election.
@@ -75,7 +75,7 @@ pub enum TempoWhy {
     /// A node is in PFAIL, and a majority has yet to agree.
     Agreement,
     /// The cluster manager is running.
-    Program,
+    Manager,
 }
 
 /// A speed with its reason.
@@ -84,12 +84,12 @@ pub struct Tempo {
     /// Simulated time per screen time.
     pub speed: f64,
     /// The reason.
-    pub why: TempoWhy,
+    pub why: TempoReason,
 }
 
 impl Default for Tempo {
     fn default() -> Self {
-        Self { speed: 1.0, why: TempoWhy::Plain }
+        Self { speed: 1.0, why: TempoReason::Normal }
     }
 }
 
@@ -166,16 +166,16 @@ impl Playback {
 #[must_use]
 pub fn tempo(speed: Speed, sim: &Sim, picture: &Picture, scene: &Scene) -> Tempo {
     if let Speed::Fixed(n) = speed {
-        return Tempo { speed: FIXED.get(n).map_or(1.0, |f| f.1), why: TempoWhy::Plain };
+        return Tempo { speed: FIXED_SPEEDS.get(n).map_or(1.0, |f| f.1), why: TempoReason::Normal };
     }
     if picture.terminal == Terminal::Busy {
-        return Tempo { speed: 1.0, why: TempoWhy::Program };
+        return Tempo { speed: 1.0, why: TempoReason::Manager };
     }
     if sim.world().flights().iter().any(|f| is_foreground(f.kind)) {
-        return Tempo { speed: 0.05, why: TempoWhy::Decisive };
+        return Tempo { speed: 0.05, why: TempoReason::Decisive };
     }
     if scene.nodes.iter().any(|n| n.wait.is_some()) {
-        return Tempo { speed: 0.5, why: TempoWhy::Election };
+        return Tempo { speed: 0.5, why: TempoReason::Election };
     }
     let worst = |health: Health| scene.nodes.iter().any(|n| n.health == health);
     let silent = scene.nodes.iter().any(|n| (!n.up || n.frozen) && n.health != Health::Fail);
@@ -183,11 +183,11 @@ pub fn tempo(speed: Speed, sim: &Sim, picture: &Picture, scene: &Scene) -> Tempo
         return Tempo::default();
     }
     if worst(Health::Pfail) {
-        return Tempo { speed: 0.5, why: TempoWhy::Agreement };
+        return Tempo { speed: 0.5, why: TempoReason::Agreement };
     }
     if silent {
         let timeout = picture.views.iter().flatten().map(|v| v.node_timeout_ms).max();
-        return Tempo { speed: 3.0, why: TempoWhy::NodeTimeout(timeout.unwrap_or(5000)) };
+        return Tempo { speed: 3.0, why: TempoReason::NodeTimeout(timeout.unwrap_or(5000)) };
     }
     Tempo::default()
 }
@@ -209,9 +209,9 @@ mod tests {
 
     #[test]
     fn speeds_have_stable_names_and_ends() {
-        assert_eq!(Speed::of_id("auto"), Some(Speed::Auto));
-        assert_eq!(Speed::of_id("30"), Some(Speed::Fixed(8)));
-        assert_eq!(Speed::of_id("7"), None);
+        assert_eq!(Speed::from_id("auto"), Some(Speed::Auto));
+        assert_eq!(Speed::from_id("30"), Some(Speed::Fixed(8)));
+        assert_eq!(Speed::from_id("7"), None);
         assert_eq!(Speed::Fixed(8).shifted(true), Speed::Fixed(8));
         assert_eq!(Speed::Auto.shifted(false).id(), "0.5");
     }

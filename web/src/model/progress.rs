@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use serde::{Deserialize, Serialize};
-use slotscope_tutorial::{Entry, Press, ScreenPresses, lesson::compat};
+use slotscope_tutorial::{CourseEntry, Press, ScreenPresses, lesson::compat};
 
 use crate::source::base64;
 
@@ -17,9 +17,9 @@ const LEGACY_FORMAT_PREFIX: char = '2';
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Progress {
     /// All presses, grouped by screen, so that the position survives edits to the lesson.
-    pub way: Vec<ScreenPresses>,
+    pub presses: Vec<ScreenPresses>,
     /// Checks that were met.
-    pub ticks: BTreeSet<String>,
+    pub passed_checks: BTreeSet<String>,
     /// How many hints were revealed, by check id.
     pub hints: Vec<(String, usize)>,
     /// Every check that is needed was met, and the last screen reached.
@@ -38,7 +38,7 @@ struct LegacyProgress {
 
 /// The status of a lesson on the course map.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Status {
+pub enum LessonStatus {
     /// Not begun.
     New,
     /// Under way, at this screen (from 0).
@@ -49,7 +49,7 @@ pub enum Status {
     PassedWithHelp,
 }
 
-impl Status {
+impl LessonStatus {
     /// The stable name that tests and style sheets use.
     #[must_use]
     pub const fn id(self) -> &'static str {
@@ -65,49 +65,58 @@ impl Status {
 impl Progress {
     /// Decodes the stored progress of a lesson; `None` if the format is unknown.
     #[must_use]
-    pub fn read(stored: &str, lesson: &str) -> Option<Self> {
+    pub fn decode(stored: &str, lesson: &str) -> Option<Self> {
         if let Some(encoded) = stored.strip_prefix(FORMAT_PREFIX) {
             return postcard::from_bytes(&base64::decode_prefix(encoded).0).ok();
         }
         let encoded = stored.strip_prefix(LEGACY_FORMAT_PREFIX)?;
         let LegacyProgress { presses, ticks, hints, passed, .. } =
             postcard::from_bytes(&base64::decode_prefix(encoded).0).ok()?;
-        Some(Self { way: compat::way(lesson, &presses), ticks, hints, passed })
+        Some(Self {
+            presses: compat::group_by_screen(lesson, &presses),
+            passed_checks: ticks,
+            hints,
+            passed,
+        })
     }
 
     /// Decodes the position in a link, which is either encoded progress or the id of a screen.
     #[must_use]
-    pub fn of_link(at: &str, lesson: &str) -> Option<Self> {
+    pub fn from_link(at: &str, lesson: &str) -> Option<Self> {
         let is_id = at.starts_with(|c: char| c.is_ascii_lowercase());
-        let at_screen = || Self { way: vec![ScreenPresses::at(at)], ..Self::default() };
-        if is_id { Some(at_screen()) } else { Self::read(at, lesson) }
+        let at_screen = || Self { presses: vec![ScreenPresses::new(at)], ..Self::default() };
+        if is_id { Some(at_screen()) } else { Self::decode(at, lesson) }
     }
 
     /// Encodes the progress for storage.
     #[must_use]
-    pub fn written(&self) -> String {
+    pub fn encode(&self) -> String {
         let encoded = postcard::to_allocvec(self).unwrap_or_default();
         format!("{FORMAT_PREFIX}{}", base64::encode(&encoded))
     }
 
     /// The status of the lesson.
     #[must_use]
-    pub fn status(&self, entry: &Entry) -> Status {
-        let here = self.way.last().and_then(|presses| entry.place(&presses.screen));
+    pub fn status(&self, entry: &CourseEntry) -> LessonStatus {
+        let here = self.presses.last().and_then(|presses| entry.screen_index(&presses.screen));
         match (self.passed, self.hints.is_empty(), here) {
-            (true, true, _) => Status::Passed,
-            (true, false, _) => Status::PassedWithHelp,
-            (false, _, None | Some(0)) => Status::New,
-            (false, _, Some(screen)) => Status::Begun(screen),
+            (true, true, _) => LessonStatus::Passed,
+            (true, false, _) => LessonStatus::PassedWithHelp,
+            (false, _, None | Some(0)) => LessonStatus::New,
+            (false, _, Some(screen)) => LessonStatus::Begun(screen),
         }
     }
 }
 
 /// The lesson to suggest: the first one in progress, or else the first new one.
 #[must_use]
-pub fn next_lesson(entries: &[(Entry, Status)]) -> Option<&(Entry, Status)> {
-    let begun = entries.iter().find(|(_, status)| matches!(status, Status::Begun(_)));
-    begun.or_else(|| entries.iter().find(|(_, status)| *status == Status::New)).or(entries.first())
+pub fn next_lesson(
+    entries: &[(CourseEntry, LessonStatus)],
+) -> Option<&(CourseEntry, LessonStatus)> {
+    let begun = entries.iter().find(|(_, status)| matches!(status, LessonStatus::Begun(_)));
+    begun
+        .or_else(|| entries.iter().find(|(_, status)| *status == LessonStatus::New))
+        .or(entries.first())
 }
 
 #[cfg(test)]
@@ -136,16 +145,16 @@ mod tests {
             };
             let lesson = lessons.iter().find(|(lang, one)| lang == "en" && one.id == id);
             let lesson = lesson.unwrap().1.clone();
-            let (place, entry) = (lesson.place(screen), lesson.entry());
+            let (place, entry) = (lesson.screen_index(screen), lesson.entry());
             let mut page = Page::new(Settings::default(), 42).unwrap();
-            page.update(Msg::Went(format!("#/learn/{id}")));
-            page.update(Msg::Lesson(LessonMsg::Came(Box::new(lesson), Some(stored.into()))));
+            page.update(Msg::UrlChanged(format!("#/learn/{id}")));
+            page.update(Msg::Lesson(LessonMsg::Loaded(Box::new(lesson), Some(stored.into()))));
             let player = page.lesson.player.as_ref().unwrap();
             let is_there = page.lesson.stop().map(|stop| stop.screen) == place;
             let has_all = player.ticks().len() >= ticks.parse().unwrap();
             // The course map computes the status without loading the lesson.
-            let status = Progress::read(stored, id).unwrap().status(&entry);
-            if !is_there || !has_all || Some(status) != place.map(Status::Begun) {
+            let status = Progress::decode(stored, id).unwrap().status(&entry);
+            if !is_there || !has_all || Some(status) != place.map(LessonStatus::Begun) {
                 wrong.push(format!(
                     "{row}: {:?}, {:?}, {status:?}",
                     page.lesson.screen().map(|one| &one.id),
@@ -158,12 +167,12 @@ mod tests {
 
     #[test]
     fn progress_round_trips_and_invalid_text_is_rejected() {
-        let way = compat::way("09", &[Press::Deed(0, Vec::new()), Press::On]);
-        let mut progress = Progress { way, ..Progress::default() };
-        progress.ticks.insert("met".into());
-        assert_eq!(Progress::read(&progress.written(), "09"), Some(progress));
+        let way = compat::group_by_screen("09", &[Press::Button(0, Vec::new()), Press::Next]);
+        let mut progress = Progress { presses: way, ..Progress::default() };
+        progress.passed_checks.insert("met".into());
+        assert_eq!(Progress::decode(&progress.encode(), "09"), Some(progress));
         for invalid in ["step=3", "2AAA", "3_", ""] {
-            assert_eq!(Progress::read(invalid, "09"), None, "{invalid}");
+            assert_eq!(Progress::decode(invalid, "09"), None, "{invalid}");
         }
     }
 }

@@ -27,7 +27,7 @@ pub enum ProgressTransfer {
     /// Export as a file.
     File,
     /// Import the contents of a file, or the end of a link.
-    Unpack(String),
+    Import(String),
 }
 
 /// Reads a key from the browser's storage.
@@ -36,25 +36,26 @@ type Storage<'a> = &'a dyn Fn(&str) -> Option<String>;
 impl ProgressTransfer {
     /// Returns the notification and the side effects of the transfer.
     #[must_use]
-    pub fn carried(&self, storage: Storage<'_>) -> (Notice, Vec<Cmd>) {
-        if let Self::Unpack(encoded) = self {
+    pub fn execute(&self, storage: Storage<'_>) -> (Notice, Vec<Cmd>) {
+        if let Self::Import(encoded) = self {
             return match import(encoded.trim(), storage) {
-                Some(cmds) => (Notice::Luggage("luggage-added"), cmds),
-                None => (Notice::Luggage("luggage-damaged"), Vec::new()),
+                Some(cmds) => (Notice::ProgressTransfer("luggage-added"), cmds),
+                None => (Notice::ProgressTransfer("luggage-damaged"), Vec::new()),
             };
         }
         let Some(whole) = export(storage, true) else {
-            return (Notice::Luggage("luggage-empty"), Vec::new());
+            return (Notice::ProgressTransfer("luggage-empty"), Vec::new());
         };
         let encoded =
             if whole.len() > LINK_MAX { export(storage, false) } else { Some(whole.clone()) };
         match encoded.filter(|encoded| *self == Self::Link && encoded.len() <= LINK_MAX) {
-            Some(encoded) => {
-                (Notice::Luggage("luggage-copied"), vec![Cmd::CopyLink(format!("{LINK}{encoded}"))])
-            }
+            Some(encoded) => (
+                Notice::ProgressTransfer("luggage-copied"),
+                vec![Cmd::CopyLink(format!("{LINK}{encoded}"))],
+            ),
             None => {
-                let save = Cmd::Save("progress.slotscope".into(), whole);
-                (Notice::Luggage("luggage-saved"), vec![save])
+                let save = Cmd::Download("progress.slotscope".into(), whole);
+                (Notice::ProgressTransfer("luggage-saved"), vec![save])
             }
         }
     }
@@ -70,11 +71,11 @@ fn export(storage: Storage<'_>, is_complete: bool) -> Option<String> {
     let mut parts = String::new();
     for id in (1..100).map(|n| format!("{n:02}")) {
         let Some(mut progress) = load_lesson(storage, &id) else { continue };
-        if !is_complete && let Some(last) = progress.way.pop() {
-            progress.way.fill(ScreenPresses::default());
-            progress.way.push(ScreenPresses::at(&last.screen));
+        if !is_complete && let Some(last) = progress.presses.pop() {
+            progress.presses.fill(ScreenPresses::default());
+            progress.presses.push(ScreenPresses::new(&last.screen));
         }
-        parts += &format!(".{id}.{}", progress.written());
+        parts += &format!(".{id}.{}", progress.encode());
     }
     if let Some(drills) = storage(DRILLS_KEY) {
         let rows = drills.split_inclusive('\n').filter(|row| is_complete || !row.starts_with(OPEN));
@@ -84,7 +85,7 @@ fn export(storage: Storage<'_>, is_complete: bool) -> Option<String> {
 }
 
 fn load_lesson(storage: Storage<'_>, id: &str) -> Option<Progress> {
-    Progress::read(&storage(&format!("lesson-{id}"))?, id)
+    Progress::decode(&storage(&format!("lesson-{id}"))?, id)
 }
 
 fn import(encoded: &str, storage: Storage<'_>) -> Option<Vec<Cmd>> {
@@ -100,13 +101,13 @@ fn import(encoded: &str, storage: Storage<'_>) -> Option<Vec<Cmd>> {
         if name == DRILLS_KEY {
             let imported = String::from_utf8(base64::decode_prefix(value).0).ok()?;
             let merged = merge_drills(&storage(name).unwrap_or_default(), &imported);
-            cmds.push(Cmd::Remember(name.into(), merged));
+            cmds.push(Cmd::Store(name.into(), merged));
         } else if name.len() == 2 {
             let merged = merge_lesson(
                 load_lesson(storage, name).unwrap_or_default(),
-                Progress::read(value, name)?,
+                Progress::decode(value, name)?,
             );
-            cmds.push(Cmd::Remember(format!("lesson-{name}"), merged.written()));
+            cmds.push(Cmd::Store(format!("lesson-{name}"), merged.encode()));
         }
     }
     Some(cmds)
@@ -116,19 +117,20 @@ fn import(encoded: &str, storage: Storage<'_>) -> Option<Vec<Cmd>> {
 /// better result.
 fn merge_lesson(mut local: Progress, imported: Progress) -> Progress {
     let rank = |progress: &Progress| {
-        (progress.passed, progress.passed && progress.hints.is_empty(), progress.way.len())
+        (progress.passed, progress.passed && progress.hints.is_empty(), progress.presses.len())
     };
     if rank(&imported) > rank(&local) {
         (local.passed, local.hints) = (imported.passed, imported.hints);
     }
-    local.ticks.extend(imported.ticks);
-    if imported.way.len() > local.way.len() {
-        let mut way = imported.way;
-        for (presses, own) in way.iter_mut().zip(local.way).filter(|(_, own)| !own.made.is_empty())
+    local.passed_checks.extend(imported.passed_checks);
+    if imported.presses.len() > local.presses.len() {
+        let mut way = imported.presses;
+        for (presses, own) in
+            way.iter_mut().zip(local.presses).filter(|(_, own)| !own.presses.is_empty())
         {
             *presses = own;
         }
-        local.way = way;
+        local.presses = way;
     }
     local
 }

@@ -4,7 +4,8 @@
 //! `docs/architecture.md`.
 
 use super::{
-    Cmd, LessonState, Notice, Page, Playback, ProgressTransfer, STORY, Tool, progress_transfer,
+    Cmd, LessonState, Notice, Page, Playback, ProgressTransfer, START_STORY_ID, Tool,
+    progress_transfer,
 };
 use crate::i18n::Lang;
 
@@ -85,7 +86,7 @@ const START: RouteInfo = RouteInfo {
     path: "",
     param: "",
     parse: |_, _| Some(Route::Start),
-    load: |_, lang| Some(Cmd::Fetch { id: STORY.into(), lang }),
+    load: |_, lang| Some(Cmd::FetchLesson { id: START_STORY_ID.into(), lang }),
     stage: Stage::Lesson,
 };
 const MAP: RouteInfo = RouteInfo {
@@ -106,7 +107,7 @@ const LESSON: RouteInfo = RouteInfo {
         let is_number = id.len() == 2 && id.bytes().all(|b| b.is_ascii_digit());
         is_number.then(|| Route::Lesson { id: id.into(), at })
     },
-    load: |id, lang| Some(Cmd::Fetch { id: id?.into(), lang }),
+    load: |id, lang| Some(Cmd::FetchLesson { id: id?.into(), lang }),
     stage: Stage::Lesson,
 };
 const SITUATIONS: RouteInfo = RouteInfo {
@@ -133,7 +134,7 @@ const EXPLAIN: RouteInfo = RouteInfo {
     path: "explain",
     param: "",
     parse: |name, _| name.is_none().then_some(Route::Explain),
-    load: |_, lang| Some(Cmd::Explain(lang)),
+    load: |_, lang| Some(Cmd::ExplainLogs(lang)),
     stage: Stage::None,
 };
 const REPAIRS: RouteInfo = RouteInfo {
@@ -168,7 +169,7 @@ const ROUTES: &[&RouteInfo] =
 impl Route {
     /// Parses a fragment. An unknown one leads to the start.
     #[must_use]
-    pub fn of_fragment(fragment: &str) -> Self {
+    pub fn from_fragment(fragment: &str) -> Self {
         let path = fragment.trim_start_matches('#');
         let (path, query) = path.split_once('?').unwrap_or((path, ""));
         let mut parts = path.split('/').filter(|p| !p.is_empty());
@@ -209,7 +210,7 @@ impl Route {
 
     /// Whether a lesson or the start story controls the stage.
     #[must_use]
-    pub const fn is_told(&self) -> bool {
+    pub const fn is_lesson(&self) -> bool {
         matches!(self.parts().0.stage, Stage::Lesson)
     }
 
@@ -236,78 +237,79 @@ impl Route {
 }
 
 impl Page {
-    pub(super) fn open_address(&mut self, fragment: &str) -> Vec<Cmd> {
+    pub(super) fn open_fragment(&mut self, fragment: &str) -> Vec<Cmd> {
         if let Some(encoded) = fragment.strip_prefix(progress_transfer::LINK) {
-            return self.unpack(encoded);
+            return self.import_progress(encoded);
         }
-        self.went(match Route::of_fragment(fragment) {
+        self.navigate(match Route::from_fragment(fragment) {
             // An embedded page skips the start story.
-            Route::Start if self.settings.excerpt => Route::Lab { run: None },
+            Route::Start if self.settings.embedded => Route::Lab { run: None },
             route => route,
         })
     }
 
-    pub(super) fn went(&mut self, route: Route) -> Vec<Cmd> {
-        if self.route.is_told() {
-            self.run.known = self.run.sim.world().journal().len();
+    pub(super) fn navigate(&mut self, route: Route) -> Vec<Cmd> {
+        if self.route.is_lesson() {
+            self.run.scripted_actions = self.run.sim.world().journal().len();
         }
         if route == Route::Attach || self.route == Route::Attach {
             // The selection refers to a node of another cluster.
-            (self.run.selected, self.run.eyes, self.run.tool) = (None, None, Tool::None);
+            (self.run.selected, self.run.observer, self.run.tool) = (None, None, Tool::None);
         }
         if matches!(self.route, Route::Drills { .. }) {
-            self.play = Playback { clock_us: self.play.clock_us, ..Playback::default() };
+            self.playback = Playback { clock_us: self.playback.clock_us, ..Playback::default() };
         }
         self.drills.on_navigate(&route);
-        self.lesson.typing.leave();
+        self.lesson.terminal.reset_shell();
         self.route = route.clone();
         let mut cmds = Vec::from_iter(route.load(self.settings.lang));
         match route {
             Route::Start => {
                 // The start story restarts on every visit.
                 self.lesson = LessonState::default();
-                self.play.playing = true;
+                self.playback.playing = true;
             }
             Route::Map | Route::Situations { .. } => {}
             // Nobody sees the stage, and a long log is not drawn ten times a second.
-            Route::Explain | Route::Repairs { .. } => self.play.playing = false,
-            Route::Drills { .. } => (self.play.playing, self.lesson.motion) = (false, None),
+            Route::Explain | Route::Repairs { .. } => self.playback.playing = false,
+            Route::Drills { .. } => (self.playback.playing, self.lesson.transition) = (false, None),
             Route::Attach => {
-                self.play.playing = false;
-                cmds.extend(self.attached.listen());
+                self.playback.playing = false;
+                cmds.extend(self.attached.start_polling());
             }
             Route::Lab { run: None } => {
                 // The run on the stage continues, whichever screen it came from.
                 if core::mem::take(&mut self.run.is_from_drill) {
                     self.notice = Some(Notice::FromDrill);
                 }
-                self.lesson.motion = None;
-                self.run.eyes = None;
+                self.lesson.transition = None;
+                self.run.observer = None;
                 // A situation stays paused, so that its description can be read first.
-                self.play.playing = self.run.situation.is_none() && !self.settings.on_wall();
+                self.playback.playing =
+                    self.run.situation.is_none() && !self.settings.is_projected();
             }
             Route::Lab { run: Some(run) } => self.open_link(&run),
             Route::Lesson { id, at } => {
                 if self.lesson.player.as_ref().is_some_and(|player| player.lesson().id == id) {
-                    self.stand();
-                    return at.map_or_else(Vec::new, |at| self.led(&at));
+                    self.load_stop();
+                    return at.map_or_else(Vec::new, |at| self.follow_teacher(&at));
                 }
                 self.lesson = LessonState::default();
-                self.play.playing = false;
+                self.playback.playing = false;
             }
         }
-        self.dress_stage();
-        self.look();
+        self.update_staging();
+        self.refresh();
         cmds
     }
 
     /// Imports progress, and shows the course map.
-    pub(super) fn unpack(&mut self, encoded: &str) -> Vec<Cmd> {
+    pub(super) fn import_progress(&mut self, encoded: &str) -> Vec<Cmd> {
         // An open lesson would overwrite the import with its older progress.
         self.lesson = LessonState::default();
-        let unpack = Cmd::Carry(ProgressTransfer::Unpack(encoded.into()));
-        let mut cmds = vec![unpack, Cmd::Readdress(Route::Map.fragment())];
-        cmds.extend(self.went(Route::Map));
+        let unpack = Cmd::TransferProgress(ProgressTransfer::Import(encoded.into()));
+        let mut cmds = vec![unpack, Cmd::ReplaceFragment(Route::Map.fragment())];
+        cmds.extend(self.navigate(Route::Map));
         cmds
     }
 }
@@ -348,13 +350,13 @@ mod tests {
             ("#/learn/09?at=votes", Route::Lesson { id: "09".into(), at: Some("votes".into()) }),
         ];
         for (fragment, route) in routes {
-            assert_eq!(Route::of_fragment(fragment), route);
+            assert_eq!(Route::from_fragment(fragment), route);
             assert_eq!(route.fragment(), fragment);
         }
-        let by_folder = Route::of_fragment("#/learn/09-failover");
+        let by_folder = Route::from_fragment("#/learn/09-failover");
         assert_eq!(by_folder, Route::Lesson { id: "09".into(), at: None });
         for other in ["", "#", "#/nowhere", "#/learn/../x", "#/lab/x"] {
-            assert_eq!(Route::of_fragment(other), Route::Start, "{other}");
+            assert_eq!(Route::from_fragment(other), Route::Start, "{other}");
         }
     }
 
@@ -363,7 +365,7 @@ mod tests {
     fn each_row_is_reached_by_its_address() {
         for info in ROUTES {
             let reached =
-                ["", "/09"].map(|name| Route::of_fragment(&format!("#/{}{name}", info.path)));
+                ["", "/09"].map(|name| Route::from_fragment(&format!("#/{}{name}", info.path)));
             assert!(reached.iter().any(|route| route.id() == info.id), "{}", info.id);
         }
     }

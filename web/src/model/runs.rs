@@ -11,8 +11,8 @@ use slotscope_tutorial::Situation;
 use super::{Cmd, Notice, Page, Route, Run, Tab, VersionMsg, WhyQuestion, versions};
 use crate::source::{
     branches::Branches,
-    link::{self, Opened},
-    sim::{Sim, lab_plan, like},
+    link::{self, DecodedLink},
+    sim::{Sim, lab_plan, with_version},
 };
 
 /// A situation about a rule opens this much earlier, so that the reader sees the difference arise.
@@ -20,63 +20,66 @@ const LEAD_IN_MS: u64 = 1000;
 
 impl Page {
     pub(super) fn open_link(&mut self, text: &str) {
-        let (run, notice) = match link::open(text) {
-            Opened::Whole(run) => (run, None),
-            Opened::Partial(run) => {
+        let (run, notice) = match link::decode(text) {
+            DecodedLink::Complete(run) => (run, None),
+            DecodedLink::Partial(run) => {
                 let actions = run.journal.len();
                 (run, Some(Notice::LinkPartial(actions)))
             }
-            Opened::OtherVersion(_) => return self.notice = Some(Notice::LinkOld),
-            Opened::Damaged => return self.notice = Some(Notice::LinkDamaged),
+            DecodedLink::OtherVersion(_) => return self.notice = Some(Notice::LinkOld),
+            DecodedLink::Damaged => return self.notice = Some(Notice::LinkDamaged),
         };
         self.notice = notice;
-        let seen = run.seen;
-        match Run::unpacked(run) {
+        let seen = run.fingerprint;
+        match Run::from_link(run) {
             Ok(run) => self.run = run,
             Err(error) => return self.notice = Some(Notice::error(error)),
         }
-        self.play.playing = false;
-        self.jumped();
-        if self.notice.is_none() && seen.is_some_and(|seen| seen != link::seen(&self.run.picture)) {
+        self.playback.playing = false;
+        self.after_seek();
+        if self.notice.is_none()
+            && seen.is_some_and(|seen| seen != link::fingerprint(&self.run.picture))
+        {
             self.notice = Some(Notice::LinkDiffers);
         }
     }
 
     /// Opens the run that was found, at the moment of the other decision.
-    pub(super) fn turn(&mut self) {
-        let Some(Counterfactual { change, at, seq }) = self.run.turning.found().cloned() else {
+    pub(super) fn open_counterfactual(&mut self) {
+        let Some(Counterfactual { change, at, seq }) = self.run.counterfactual.found().cloned()
+        else {
             return;
         };
         if change != Change::Wait {
             self.compare(None);
-            self.run.leave_card();
+            self.run.save_card();
             self.run.branches.change(&mut self.run.sim, &change);
         }
-        self.stop_at(at);
-        self.run.asked = Some(WhyQuestion::Record(seq));
+        self.pause_at(at);
+        self.run.question = Some(WhyQuestion::Record(seq));
     }
 
     pub(super) fn restart(&mut self) {
         let plan = self.run.sim.world().plan();
         // A pasted cluster restarts as itself.
         let is_pasted = plan.nodes.iter().any(|node| matches!(node.runs, Runs::Known(_)));
-        let twin = self.run.twin().map(Run::like);
-        self.begin(if is_pasted {
+        let twin = self.run.twin().map(Run::version);
+        self.start_run(if is_pasted {
             plan.clone()
         } else {
-            like(lab_plan(plan.seed), self.run.like())
+            with_version(lab_plan(plan.seed), self.run.version())
         });
         if let Some(version) = twin {
-            self.about_versions(VersionMsg::Beside(version));
+            self.update_versions(VersionMsg::CompareWith(version));
         }
     }
 
     /// Starts a new run.
-    pub(super) fn begin(&mut self, plan: Plan) {
-        match super::opened(versions::for_reader(plan, self.settings.servers)) {
+    pub(super) fn start_run(&mut self, plan: Plan) {
+        match super::start_sim(versions::with_reader_version(plan, self.settings.reader_version)) {
             Ok(sim) => {
-                self.change(sim);
-                self.play.playing = !self.settings.on_wall();
+                self.switch_run(sim);
+                self.playback.playing = !self.settings.is_projected();
             }
             Err(error) => self.notice = Some(Notice::error(error)),
         }
@@ -84,60 +87,60 @@ impl Page {
 
     pub(super) fn go_to_branch(&mut self, id: u32) {
         // During a comparison, a third branch replaces the one on the other side.
-        let twin = self.run.twin().map(Run::like);
+        let twin = self.run.twin().map(Run::version);
         let compared =
-            self.run.other().filter(|_| twin.is_none()).map(|other| other.branches.here.id);
-        if compared.is_some_and(|compared| compared != id && id != self.run.branches.here.id) {
+            self.run.other().filter(|_| twin.is_none()).map(|other| other.branches.current.id);
+        if compared.is_some_and(|compared| compared != id && id != self.run.branches.current.id) {
             return self.compare(Some(id));
         }
         self.compare(None);
-        self.run.leave_card();
-        if self.run.branches.go_to(id, &mut self.run.sim) {
-            self.play.playing = false;
-            self.run.tried = None;
-            self.run.echo.clear();
-            self.run.asked = self.run.cards.get(&id).copied();
-            self.jumped();
+        self.run.save_card();
+        if self.run.branches.switch_to(id, &mut self.run.sim) {
+            self.playback.playing = false;
+            self.run.retried_loss = None;
+            self.run.equivalent_commands.clear();
+            self.run.question = self.run.cards.get(&id).copied();
+            self.after_seek();
         }
         if let Some(version) = twin {
-            self.about_versions(VersionMsg::Beside(version));
+            self.update_versions(VersionMsg::CompareWith(version));
         }
     }
 
     /// Shows a branch beside the current one; `None` ends the comparison.
     pub(super) fn compare(&mut self, id: Option<u32>) {
-        let Some(id) = id else { return self.run.stand_alone() };
-        if let Some(left_at) = self.run.put_beside(id) {
+        let Some(id) = id else { return self.run.end_comparison() };
+        if let Some(left_at) = self.run.compare_with(id) {
             // Seek to where both outcomes are visible.
-            self.stop_at(self.run.sim.now().max(left_at));
+            self.pause_at(self.run.sim.now().max(left_at));
         }
     }
 
     /// Opens a situation, beside the same run without the rule that it demonstrates.
-    pub(super) fn choose_rule(&mut self, at: usize) -> Vec<Cmd> {
-        let cmds = self.choose_situation(at);
-        let rule = self.run.situation.as_ref().and_then(|situation| situation.rule.clone());
+    pub(super) fn compare_without_rule(&mut self, at: usize) -> Vec<Cmd> {
+        let cmds = self.open_situation(at);
+        let rule = self.run.situation.as_ref().and_then(|situation| situation.guard_demo.clone());
         if let Some(rule) = rule {
             self.route = Route::Lab { run: None };
-            self.dress_stage();
-            self.run.asked = None;
-            let without = self.take_out(&rule.guard);
+            self.update_staging();
+            self.run.question = None;
+            let without = self.branch_without_rule(&rule.guard);
             self.compare(without);
             // Pause before the two runs differ.
             let start =
                 self.run.situation.as_ref().map(|situation| situation.at.minus_ms(LEAD_IN_MS));
-            self.stop_at(start.unwrap_or_else(|| self.run.sim.now()));
+            self.pause_at(start.unwrap_or_else(|| self.run.sim.now()));
         }
         cmds
     }
 
     /// Adds a branch with the same actions but without a safety rule, and returns its id.
-    pub(super) fn take_out(&mut self, guard: &str) -> Option<u32> {
+    pub(super) fn branch_without_rule(&mut self, guard: &str) -> Option<u32> {
         self.compare(None);
         let (world, now) = (self.run.sim.world(), self.run.sim.now());
         let mut plan = world.plan().clone();
         plan.config.push(("slotscope-break".into(), guard.into()));
-        match Sim::open(plan, world.journal(), now) {
+        match Sim::replay(plan, world.journal(), now) {
             Ok(sim) => Some(self.run.branches.add(sim, Instant::ZERO, now)),
             Err(error) => {
                 self.notice = Some(Notice::error(error));
@@ -147,40 +150,39 @@ impl Page {
     }
 
     /// Stores the loaded situations, and opens the one that the URL names.
-    pub(super) fn situations_came(&mut self, all: Vec<Situation>) -> Vec<Cmd> {
+    pub(super) fn on_situations_loaded(&mut self, all: Vec<Situation>) -> Vec<Cmd> {
         self.situations = all;
         let Route::Situations { id: Some(id) } = &self.route else { return Vec::new() };
         let at = self.situations.iter().position(|situation| situation.id == *id);
-        at.map_or_else(Vec::new, |at| self.choose_situation(at))
+        at.map_or_else(Vec::new, |at| self.open_situation(at))
     }
 
     /// Opens a situation at the moment that it describes.
-    pub(super) fn choose_situation(&mut self, at: usize) -> Vec<Cmd> {
+    pub(super) fn open_situation(&mut self, at: usize) -> Vec<Cmd> {
         let Some(chosen) = self.situations.get(at).cloned() else { return Vec::new() };
-        let had_question = self
-            .run
-            .situation
-            .as_ref()
-            .is_some_and(|situation| situation.about.is_some() || situation.rule.is_some());
-        match Sim::open(chosen.plan.clone(), &chosen.journal, chosen.at) {
+        let had_question =
+            self.run.situation.as_ref().is_some_and(|situation| {
+                situation.about.is_some() || situation.guard_demo.is_some()
+            });
+        match Sim::replay(chosen.plan.clone(), &chosen.journal, chosen.at) {
             Ok(sim) => {
-                self.change(sim);
-                self.play.zoom_s = 0;
+                self.switch_run(sim);
+                self.playback.zoom_s = 0;
                 self.tab = if chosen.about.is_some() { Tab::Why } else { Tab::Node };
-                self.run.asked = chosen.about.map(WhyQuestion::from);
+                self.run.question = chosen.about.map(WhyQuestion::from);
                 // Branches from another question would be confusing.
                 if had_question || chosen.about.is_some() {
                     self.run.branches = Branches::default();
                 }
-                let other = chosen.beside.as_deref().and_then(Version::named);
+                let other = chosen.compared_version.as_deref().and_then(Version::named);
                 self.run.situation = Some(chosen);
                 if other.is_some() {
-                    self.stand_as(self.run.like(), other);
+                    self.set_versions(self.run.version(), other);
                 }
             }
             Err(error) => self.notice = Some(Notice::error(error)),
         }
-        vec![Cmd::Address(Route::Lab { run: None }.fragment())]
+        vec![Cmd::Navigate(Route::Lab { run: None }.fragment())]
     }
 }
 
@@ -192,23 +194,24 @@ mod tests {
     use crate::model::{ClockMsg, Msg, Settings, ShareScope};
 
     fn page(excerpt: bool) -> Page {
-        Page::new(Settings { excerpt, ..Settings::default() }, 7).unwrap()
+        Page::new(Settings { embedded: excerpt, ..Settings::default() }, 7).unwrap()
     }
 
     /// Shares a run in which 7002 failed over, applies `change` to the link, and returns the notice
     /// on opening it.
     fn notice_after(change: impl Fn(&mut link::Run)) -> Option<Notice> {
         let mut page = page(false);
-        page.update(Msg::Went("#/lab".into()));
+        page.update(Msg::UrlChanged("#/lab".into()));
         page.act(Action::Kill(HostIdx(2)));
         page.update(Msg::Clock(ClockMsg::To(page.run.sim.end())));
-        page.stop_at(page.now().plus_ms(12_000));
-        let Opened::Whole(mut run) = link::open(&page.run.packed(ShareScope::Run)) else {
+        page.pause_at(page.now().plus_ms(12_000));
+        let DecodedLink::Complete(mut run) = link::decode(&page.run.encode_link(ShareScope::Run))
+        else {
             panic!("not whole")
         };
         change(&mut run);
         let mut other = self::page(false);
-        other.open_link(&link::pack(&run));
+        other.open_link(&link::encode(&run));
         other.notice
     }
 
@@ -219,7 +222,7 @@ mod tests {
         assert_eq!(notice_after(|_| ()), None);
         assert_eq!(notice_after(|run| run.plan.seed += 1), Some(Notice::LinkDiffers));
         // Older links have no digest to compare with.
-        assert_eq!(notice_after(|run| (run.plan.seed, run.seen) = (8, None)), None);
+        assert_eq!(notice_after(|run| (run.plan.seed, run.fingerprint) = (8, None)), None);
     }
 
     /// An embedded page opens the Lab instead of the start story, and links to the same run in a
@@ -227,18 +230,18 @@ mod tests {
     #[test]
     fn an_embedded_page_links_to_its_run() {
         let mut page = page(true);
-        page.update(Msg::Went("#/".into()));
+        page.update(Msg::UrlChanged("#/".into()));
         assert_eq!(page.route, Route::Lab { run: None });
-        let cmds = page.update(Msg::WantedInFull);
-        let [Cmd::Open(part)] = cmds.as_slice() else { panic!("{cmds:?}") };
+        let cmds = page.update(Msg::OpenFullPage);
+        let [Cmd::OpenWindow(part)] = cmds.as_slice() else { panic!("{cmds:?}") };
         let (query, fragment) = part.split_once('#').unwrap();
         assert_eq!(query, "?lang=en");
         let mut whole = self::page(false);
-        whole.update(Msg::Went(fragment.into()));
+        whole.update(Msg::UrlChanged(fragment.into()));
         assert_eq!((whole.run.picture.digest, whole.notice), (page.run.picture.digest, None));
-        let copied = page.update(Msg::ExcerptCopied).pop();
+        let copied = page.update(Msg::CopyEmbedCode).pop();
         assert!(
-            matches!(copied, Some(Cmd::CopyExcerpt(part)) if part.starts_with("?lang=en&embed=yes#/lab?run="))
+            matches!(copied, Some(Cmd::CopyEmbedCode(part)) if part.starts_with("?lang=en&embed=yes#/lab?run="))
         );
     }
 }

@@ -6,8 +6,10 @@ use super::Cmd;
 use crate::{
     i18n::Lang,
     scene::{
-        layout::{DESK, FLAT, Frame, LAB, LAB_PHONE, LAB_WALL, PHONE, PROJECTOR},
-        sentinels::{self, Pair},
+        layout::{
+            DESKTOP, Frame, LAB, LAB_PHONE, LAB_PROJECTOR, PHONE, PHONE_SLOTS_ONLY, PROJECTOR,
+        },
+        sentinels::{self, SplitLayout},
     },
 };
 
@@ -33,7 +35,7 @@ impl Theme {
 
     /// The inverse of [`Theme::id`].
     #[must_use]
-    pub fn of_id(id: &str) -> Option<Self> {
+    pub fn from_id(id: &str) -> Option<Self> {
         [Self::Light, Self::Dark].into_iter().find(|t| t.id() == id)
     }
 }
@@ -45,18 +47,18 @@ pub struct Settings {
     pub lang: Lang,
     /// Light or dark.
     pub theme: Theme,
-    /// Projector mode (large type and thick lines) was requested; see [`Settings::on_wall`].
+    /// Projector mode (large type and thick lines) was requested; see [`Settings::is_projected`].
     pub projector: bool,
     /// The Lab is embedded in an article or a slide, and shows only the essentials.
-    pub excerpt: bool,
+    pub embedded: bool,
     /// The reader asked for less motion.
-    pub still: bool,
+    pub reduced_motion: bool,
     /// The window is that of a phone or a small tablet.
     pub narrow: bool,
     /// The timeline has a lane for each server.
     pub lanes: bool,
     /// The version that the reader runs, if they have chosen one.
-    pub servers: Option<Version>,
+    pub reader_version: Option<Version>,
 }
 
 impl Settings {
@@ -66,21 +68,21 @@ impl Settings {
             Theme::Light => Theme::Dark,
             Theme::Dark => Theme::Light,
         };
-        Cmd::Remember("theme".into(), self.theme.id().into())
+        Cmd::Store("theme".into(), self.theme.id().into())
     }
 
     /// Whether projector mode is in effect. It is not on a phone, where the text would cover the
     /// servers.
     #[must_use]
-    pub const fn on_wall(&self) -> bool {
+    pub const fn is_projected(&self) -> bool {
         self.projector && !self.narrow
     }
 
     /// The dimensions of the Lab's stage, which leaves room for the timeline.
     #[must_use]
     pub const fn lab_frame(&self) -> &'static Frame {
-        match (self.on_wall(), self.narrow) {
-            (true, _) => &LAB_WALL,
+        match (self.is_projected(), self.narrow) {
+            (true, _) => &LAB_PROJECTOR,
             (false, true) => &LAB_PHONE,
             (false, false) => &LAB,
         }
@@ -88,22 +90,22 @@ impl Settings {
 
     /// The dimensions of a stage that shows a cluster beside a Sentinel deployment.
     #[must_use]
-    pub const fn pair(&self) -> &'static Pair {
-        match (self.on_wall(), self.narrow) {
+    pub const fn pair(&self) -> &'static SplitLayout {
+        match (self.is_projected(), self.narrow) {
             (true, _) => &sentinels::PROJECTOR,
             (false, true) => &sentinels::PHONE,
-            (false, false) => &sentinels::DESK,
+            (false, false) => &sentinels::DESKTOP,
         }
     }
 
     /// The dimensions of the stage in this window. On a phone, a stage without servers is lower.
     #[must_use]
     pub const fn frame(&self, has_servers: bool) -> &'static Frame {
-        match (self.on_wall(), self.narrow) {
+        match (self.is_projected(), self.narrow) {
             (true, _) => &PROJECTOR,
             (false, true) if has_servers => &PHONE,
-            (false, true) => &FLAT,
-            (false, false) => &DESK,
+            (false, true) => &PHONE_SLOTS_ONLY,
+            (false, false) => &DESKTOP,
         }
     }
 }

@@ -18,56 +18,56 @@ pub enum ShareScope {
     /// All other runs of this page, too.
     All,
     /// The run on the stage, to be embedded in an article.
-    Excerpt,
+    Embed,
 }
 
 impl Page {
     /// The query and fragment that open this run in the reader's language.
-    pub(super) fn part(&mut self, extra_query: &str) -> String {
-        let run = Some(self.run.packed(ShareScope::Excerpt));
+    pub(super) fn url_suffix(&mut self, extra_query: &str) -> String {
+        let run = Some(self.run.encode_link(ShareScope::Embed));
         let fragment = Route::Lab { run }.fragment();
         format!("?lang={}{extra_query}{fragment}", self.settings.lang.id())
     }
 
     /// Whether the link would reveal the addresses of a pasted cluster.
-    pub(super) fn tells_addresses(&self, scope: ShareScope) -> bool {
+    pub(super) fn reveals_addresses(&self, scope: ShareScope) -> bool {
         let is_pasted =
             |plan: &Plan| plan.nodes.iter().any(|node| matches!(node.runs, Runs::Known(_)));
         is_pasted(self.run.sim.world().plan())
             || self
                 .run
-                .carried(scope)
+                .shared_branches(scope)
                 .iter()
                 .any(|other| other.plan.as_ref().is_some_and(is_pasted))
     }
 
     /// Copies a link, unless that needs confirmation.
     pub(super) fn share(&mut self, scope: ShareScope) -> Vec<Cmd> {
-        if self.tells_addresses(scope) {
-            self.notice = Some(Notice::TellsAddresses(scope));
+        if self.reveals_addresses(scope) {
+            self.notice = Some(Notice::RevealsAddresses(scope));
             return Vec::new();
         }
-        self.send(scope)
+        self.share_confirmed(scope)
     }
 
     /// Copies a link without confirmation.
-    pub(super) fn send(&mut self, scope: ShareScope) -> Vec<Cmd> {
-        if scope == ShareScope::Excerpt {
+    pub(super) fn share_confirmed(&mut self, scope: ShareScope) -> Vec<Cmd> {
+        if scope == ShareScope::Embed {
             self.notice = Some(Notice::LinesCopied);
-            return vec![Cmd::CloseNotice, Cmd::CopyExcerpt(self.part("&embed=yes"))];
+            return vec![Cmd::CloseNoticeLater, Cmd::CopyEmbedCode(self.url_suffix("&embed=yes"))];
         }
-        let text = self.run.packed(scope);
+        let text = self.run.encode_link(scope);
         // A run that is too long for a URL is saved as a file.
         if text.len() > LINK_MAX {
             self.notice = Some(Notice::Saved);
-            return vec![Cmd::Save("run.slotscope".into(), text)];
+            return vec![Cmd::Download("run.slotscope".into(), text)];
         }
-        let carried = self.run.carried(scope).len();
+        let carried = self.run.shared_branches(scope).len();
         let left_out = if scope == ShareScope::All { 0 } else { self.run.branches.others.len() };
-        self.notice = Some(Notice::Copied { carried, left_out });
+        self.notice = Some(Notice::LinkCopied { included: carried, left_out });
         let link = Cmd::CopyLink(Route::Lab { run: Some(text) }.fragment());
         // A notice that offers to include the other branches does not close by itself.
-        if left_out > 0 { vec![link] } else { vec![Cmd::CloseNotice, link] }
+        if left_out > 0 { vec![link] } else { vec![Cmd::CloseNoticeLater, link] }
     }
 }
 
@@ -83,7 +83,7 @@ mod tests {
 
     fn page() -> Page {
         let mut page = Page::new(Settings::default(), 42).unwrap();
-        page.update(Msg::Went("#/lab".into()));
+        page.update(Msg::UrlChanged("#/lab".into()));
         page
     }
 
@@ -91,7 +91,7 @@ mod tests {
     fn page_with_many_runs() -> Page {
         let mut page = page();
         for seed in 0..6 {
-            page.begin(crate::source::sim::lab_plan(seed));
+            page.start_run(crate::source::sim::lab_plan(seed));
             for step in 0..12 {
                 page.act(Action::Command(
                     HostIdx(0),
@@ -109,19 +109,19 @@ mod tests {
     fn a_link_holds_the_run_on_the_stage_and_others_on_request() {
         let mut page = page_with_many_runs();
         assert_eq!(page.run.branches.others.len(), 5);
-        let cmds = page.update(Msg::SharePressed);
+        let cmds = page.update(Msg::Share);
         let [Cmd::CopyLink(link)] = cmds.as_slice() else { panic!("{cmds:?}") };
-        assert_eq!(page.notice, Some(Notice::Copied { carried: 0, left_out: 5 }));
+        assert_eq!(page.notice, Some(Notice::LinkCopied { included: 0, left_out: 5 }));
         let mut other = self::page();
-        other.update(Msg::Went(link.clone()));
+        other.update(Msg::UrlChanged(link.clone()));
         assert_eq!((other.run.picture.digest, other.notice), (page.run.picture.digest, None));
         assert!(other.run.branches.others.is_empty());
         // Together they are too long for a URL, so they are saved as a file.
-        let cmds = page.update(Msg::Shared(ShareScope::All));
-        let [Cmd::Save(_, text)] = cmds.as_slice() else { panic!("{cmds:?}") };
+        let cmds = page.update(Msg::ShareConfirmed(ShareScope::All));
+        let [Cmd::Download(_, text)] = cmds.as_slice() else { panic!("{cmds:?}") };
         assert_eq!(page.notice, Some(Notice::Saved));
         let mut other = self::page();
-        other.update(Msg::FileOpened(text.clone()));
+        other.update(Msg::ImportRun(text.clone()));
         assert_eq!(other.run.branches.others.len(), 5);
     }
 
@@ -130,17 +130,15 @@ mod tests {
     fn a_link_includes_the_compared_run() {
         let mut page = page();
         page.act(Action::Kill(HostIdx(2)));
-        page.stop_at(Instant::from_millis(20_000));
-        page.stop_at(Instant::from_millis(3000));
+        page.pause_at(Instant::from_millis(20_000));
+        page.pause_at(Instant::from_millis(3000));
         page.act(Action::Kill(HostIdx(1)));
         let first = page.run.branches.others[0].origin.id;
-        page.update(Msg::Compared(Some(first)));
-        let Some(Cmd::CopyLink(link)) = page.update(Msg::SharePressed).pop() else {
-            panic!("no link")
-        };
-        assert_eq!(page.notice, Some(Notice::Copied { carried: 1, left_out: 0 }));
+        page.update(Msg::CompareBranch(Some(first)));
+        let Some(Cmd::CopyLink(link)) = page.update(Msg::Share).pop() else { panic!("no link") };
+        assert_eq!(page.notice, Some(Notice::LinkCopied { included: 1, left_out: 0 }));
         let mut other = self::page();
-        other.update(Msg::Went(link));
+        other.update(Msg::UrlChanged(link));
         assert_eq!(other.run.branches.others.len(), 1);
     }
 }

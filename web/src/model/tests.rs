@@ -20,15 +20,15 @@ pub(super) fn play(page: &mut Page, seconds: u32) {
 }
 
 fn set_speed(page: &mut Page, speed: &str) {
-    page.update(Msg::Clock(ClockMsg::Speed(Speed::of_id(speed).unwrap())));
+    page.update(Msg::Clock(ClockMsg::Speed(Speed::from_id(speed).unwrap())));
 }
 
 /// A page on which this lesson has been opened.
 pub(super) fn at_lesson(id: &str, stored: Option<String>) -> Page {
     let mut page = page();
-    let cmds = page.update(Msg::Went(format!("#/learn/{id}")));
-    assert_eq!(cmds, [Cmd::Fetch { id: id.into(), lang: Lang::En }]);
-    page.update(Msg::Lesson(LessonMsg::Came(Box::new(lesson(id, "en")), stored)));
+    let cmds = page.update(Msg::UrlChanged(format!("#/learn/{id}")));
+    assert_eq!(cmds, [Cmd::FetchLesson { id: id.into(), lang: Lang::En }]);
+    page.update(Msg::Lesson(LessonMsg::Loaded(Box::new(lesson(id, "en")), stored)));
     page
 }
 
@@ -50,15 +50,15 @@ pub(super) fn screen(page: &Page) -> &str {
 #[test]
 fn stepping_back_and_playing_again_is_the_same_run() {
     let mut page = page();
-    page.update(Msg::Went("#/lab".into()));
+    page.update(Msg::UrlChanged("#/lab".into()));
     set_speed(&mut page, "5");
-    page.play.playing = true;
+    page.playback.playing = true;
     play(&mut page, 1);
-    page.update(Msg::NodeChosen(HostIdx(2)));
-    page.update(Msg::Did(QuickAction::Kill));
+    page.update(Msg::NodeClicked(HostIdx(2)));
+    page.update(Msg::QuickAction(QuickAction::Kill));
     let killed_at = page.now();
     play(&mut page, 4);
-    page.update(Msg::Clock(ClockMsg::Play));
+    page.update(Msg::Clock(ClockMsg::TogglePlay));
     let (then, digest, seq) = (page.now(), page.run.picture.digest, page.run.picture.seq);
     page.update(Msg::Clock(ClockMsg::To(Instant::from_millis(1000))));
     assert!(page.now() < killed_at && page.run.picture.is_up(HostIdx(2)));
@@ -70,18 +70,18 @@ fn stepping_back_and_playing_again_is_the_same_run() {
 #[test]
 fn undo_goes_to_before_the_last_action_and_redo_brings_it_back() {
     let mut page = page();
-    page.update(Msg::Went("#/lab".into()));
+    page.update(Msg::UrlChanged("#/lab".into()));
     page.update(Msg::Clock(ClockMsg::To(Instant::from_millis(0))));
     for _ in 0..30 {
         page.update(Msg::Clock(ClockMsg::Step));
     }
-    page.update(Msg::NodeChosen(HostIdx(1)));
-    page.update(Msg::Did(QuickAction::Kill));
+    page.update(Msg::NodeClicked(HostIdx(1)));
+    page.update(Msg::QuickAction(QuickAction::Kill));
     assert!(!page.run.picture.is_up(HostIdx(1)));
-    page.update(Msg::Did(QuickAction::Undo));
+    page.update(Msg::QuickAction(QuickAction::Undo));
     assert!(page.run.picture.is_up(HostIdx(1)));
     assert!(page.run.sim.world().journal().is_empty() && page.run.branches.can_redo());
-    page.update(Msg::Did(QuickAction::Redo));
+    page.update(Msg::QuickAction(QuickAction::Redo));
     assert!(!page.run.picture.is_up(HostIdx(1)));
 }
 
@@ -89,18 +89,16 @@ fn undo_goes_to_before_the_last_action_and_redo_brings_it_back() {
 #[test]
 fn a_shared_link_opens_the_same_moment() {
     let mut page = page();
-    page.update(Msg::Went("#/lab".into()));
+    page.update(Msg::UrlChanged("#/lab".into()));
     set_speed(&mut page, "10");
-    page.play.playing = true;
+    page.playback.playing = true;
     play(&mut page, 1);
-    page.update(Msg::NodeChosen(HostIdx(2)));
-    page.update(Msg::Did(QuickAction::Kill));
+    page.update(Msg::NodeClicked(HostIdx(2)));
+    page.update(Msg::QuickAction(QuickAction::Kill));
     play(&mut page, 1);
-    let Some(Cmd::CopyLink(fragment)) = page.update(Msg::SharePressed).pop() else {
-        panic!("no link")
-    };
+    let Some(Cmd::CopyLink(fragment)) = page.update(Msg::Share).pop() else { panic!("no link") };
     let mut other = Page::new(Settings::default(), 1).unwrap();
-    other.update(Msg::Went(fragment));
+    other.update(Msg::UrlChanged(fragment));
     assert_eq!(other.notice, None);
     assert_eq!(other.run.picture.digest, page.run.picture.digest);
     assert_eq!(other.now(), page.now());
@@ -109,9 +107,9 @@ fn a_shared_link_opens_the_same_moment() {
 #[test]
 fn a_damaged_link_shows_a_notice_and_a_new_run() {
     let mut page = page();
-    page.update(Msg::Went("#/lab?run=1AAAA".into()));
+    page.update(Msg::UrlChanged("#/lab?run=1AAAA".into()));
     assert_eq!(page.notice, Some(Notice::LinkDamaged));
-    page.update(Msg::Went("#/lab?run=7xyz".into()));
+    page.update(Msg::UrlChanged("#/lab?run=7xyz".into()));
     assert_eq!(page.notice, Some(Notice::LinkOld));
     play(&mut page, 1);
     assert_eq!(page.run.picture.hosts.len(), 6);
@@ -120,14 +118,14 @@ fn a_damaged_link_shows_a_notice_and_a_new_run() {
 #[test]
 fn the_clock_stops_at_decisions_and_opens_their_card() {
     let mut page = page();
-    page.update(Msg::Went("#/lab".into()));
-    page.update(Msg::NodeChosen(HostIdx(2)));
-    page.update(Msg::Did(QuickAction::Kill));
+    page.update(Msg::UrlChanged("#/lab".into()));
+    page.update(Msg::NodeClicked(HostIdx(2)));
+    page.update(Msg::QuickAction(QuickAction::Kill));
     let mut suspected = false;
     for _ in 0..40 {
         page.update(Msg::Clock(ClockMsg::Next));
-        if let Some(WhyQuestion::Record(seq)) = page.run.asked {
-            let record = page.run.sim.history().item(seq).unwrap();
+        if let Some(WhyQuestion::Record(seq)) = page.run.question {
+            let record = page.run.sim.history().record(seq).unwrap();
             assert_eq!(record.at, page.now());
             suspected |= page
                 .run
@@ -138,29 +136,29 @@ fn the_clock_stops_at_decisions_and_opens_their_card() {
                 .any(|m| m.seq == seq && m.kind == crate::source::history::MarkKind::Pfail);
         }
     }
-    assert!(suspected && !page.play.playing);
+    assert!(suspected && !page.playback.playing);
 }
 
 #[test]
 fn a_partition_is_chosen_applied_and_healed() {
     let mut page = page();
-    page.update(Msg::Went("#/lab".into()));
-    page.update(Msg::Did(QuickAction::Wall));
-    page.update(Msg::WallBuilt);
-    assert!(page.run.picture.wall.is_empty(), "a wall with nobody beyond it");
-    page.update(Msg::NodeChosen(HostIdx(1)));
-    page.update(Msg::NodeChosen(HostIdx(4)));
-    page.update(Msg::WallBuilt);
-    assert!(page.run.scene.is_walled());
-    page.update(Msg::Did(QuickAction::Heal));
-    assert!(!page.run.scene.is_walled());
+    page.update(Msg::UrlChanged("#/lab".into()));
+    page.update(Msg::QuickAction(QuickAction::Partition));
+    page.update(Msg::ConfirmPartition);
+    assert!(page.run.picture.partition.is_empty(), "a wall with nobody beyond it");
+    page.update(Msg::NodeClicked(HostIdx(1)));
+    page.update(Msg::NodeClicked(HostIdx(4)));
+    page.update(Msg::ConfirmPartition);
+    assert!(page.run.scene.is_partitioned());
+    page.update(Msg::QuickAction(QuickAction::Heal));
+    assert!(!page.run.scene.is_partitioned());
 }
 
 #[test]
 fn a_language_is_remembered() {
     let mut page = page();
-    let cmds = page.update(Msg::LangChosen(Lang::Zh));
-    assert_eq!(cmds.first(), Some(&Cmd::Remember("lang".into(), "zh".into())));
+    let cmds = page.update(Msg::SetLang(Lang::Zh));
+    assert_eq!(cmds.first(), Some(&Cmd::Store("lang".into(), "zh".into())));
     assert_eq!(page.settings.lang, Lang::Zh);
 }
 
@@ -168,31 +166,31 @@ fn a_language_is_remembered() {
 #[test]
 fn messages_are_animated_until_they_arrive() {
     let mut page = page();
-    page.update(Msg::Went("#/lab".into()));
-    page.play.playing = true;
+    page.update(Msg::UrlChanged("#/lab".into()));
+    page.playback.playing = true;
     play(&mut page, 3);
-    assert!(!page.run.air.is_empty());
-    let dots = page.run.air.dots(&page.run.scene, 3.0 * 60.0 * 16.67);
+    assert!(!page.run.animations.is_empty());
+    let dots = page.run.animations.dots(&page.run.scene, 3.0 * 60.0 * 16.67);
     assert!(dots.iter().all(|d| d.x.is_finite() && d.y.is_finite()));
-    page.run.air.settle(1e9);
-    assert!(page.run.air.is_empty());
+    page.run.animations.remove_finished(1e9);
+    assert!(page.run.animations.is_empty());
 }
 
 /// Commands reach the node, `-c` follows redirections, and seeking back removes the replies.
 #[test]
 fn the_console_sends_commands_and_follows_redirections() {
     let mut page = page();
-    page.update(Msg::Went("#/lab".into()));
+    page.update(Msg::UrlChanged("#/lab".into()));
     let enter = |page: &mut Page, line: &str| {
-        page.update(Msg::Console(ConsoleMsg::Typed(line.into())));
-        page.update(Msg::Console(ConsoleMsg::Entered));
+        page.update(Msg::Console(ConsoleMsg::Input(line.into())));
+        page.update(Msg::Console(ConsoleMsg::Submit));
         let past = page.run.sim.history().until(page.now());
         past.iter().rev().find_map(|record| match &record.what {
             slotscope_core::sim::What::Answer(text) => Some(text.clone()),
             _ => None,
         })
     };
-    page.update(Msg::NodeChosen(HostIdx(0)));
+    page.update(Msg::NodeClicked(HostIdx(0)));
     let start = page.now();
     assert_eq!(enter(&mut page, "SET foo bar").unwrap(), "(error) MOVED 12182 127.0.0.1:7002");
     assert_eq!(page.run.selected, Some(HostIdx(0)));
@@ -200,7 +198,7 @@ fn the_console_sends_commands_and_follows_redirections() {
     assert_eq!(page.run.selected, Some(HostIdx(2)), "the prompt follows");
     assert_eq!(enter(&mut page, "GET foo").unwrap(), "\"bar\"");
     enter(&mut page, "SET \"foo");
-    assert_eq!(page.console.trouble, Some(ConsoleError::Quotes));
+    assert_eq!(page.console.error, Some(ConsoleError::Quotes));
     page.update(Msg::Console(ConsoleMsg::Earlier));
     page.update(Msg::Console(ConsoleMsg::Earlier));
     assert_eq!(page.console.line, "GET foo");
@@ -231,8 +229,8 @@ fn printed(page: &Page) -> String {
 }
 
 fn type_line(page: &mut Page, line: &str) {
-    page.update(Msg::Console(ConsoleMsg::Typed(line.into())));
-    page.update(Msg::Console(ConsoleMsg::Entered));
+    page.update(Msg::Console(ConsoleMsg::Input(line.into())));
+    page.update(Msg::Console(ConsoleMsg::Submit));
 }
 
 /// Follows the Redis cluster tutorial: creates a cluster from six empty servers, and reshards it
@@ -240,12 +238,12 @@ fn type_line(page: &mut Page, line: &str) {
 #[test]
 fn the_manager_is_typed_as_redis_cli() {
     let mut page = page();
-    page.update(Msg::Went("#/lab".into()));
+    page.update(Msg::UrlChanged("#/lab".into()));
     let mut plan = lab_plan(5);
     for node in &mut plan.nodes {
         (node.slots, node.master, node.runs) = (Vec::new(), None, Runs::Stranger);
     }
-    page.show(Sim::new(plan).unwrap());
+    page.replace_run(Sim::new(plan).unwrap());
     set_speed(&mut page, "5");
     let all: Vec<String> = (7000..7006).map(|port| format!("127.0.0.1:{port}")).collect();
     type_line(
@@ -279,18 +277,22 @@ fn the_manager_is_typed_as_redis_cli() {
 #[test]
 fn forms_add_and_remove_a_node() {
     let mut page = page();
-    page.update(Msg::Went("#/lab".into()));
+    page.update(Msg::UrlChanged("#/lab".into()));
     set_speed(&mut page, "5");
     let press = |page: &mut Page, kind: FormKind, values: &[&str]| {
-        page.update(Msg::Form(FormMsg::Opened(kind)));
+        page.update(Msg::Form(FormMsg::Open(kind)));
         for (at, value) in values.iter().enumerate() {
-            page.update(Msg::Form(FormMsg::Filled(at, (*value).into())));
+            page.update(Msg::Form(FormMsg::SetField(at, (*value).into())));
         }
-        page.update(Msg::Form(FormMsg::Done));
+        page.update(Msg::Form(FormMsg::Submit));
         assert_eq!(page.notice, None);
         finish(page);
         let ended = page.notice.take();
-        assert!(matches!(ended, Some(Notice::Ended { good: true, .. })), "{}", printed(page));
+        assert!(
+            matches!(ended, Some(Notice::ManagerExited { succeeded: true, .. })),
+            "{}",
+            printed(page)
+        );
     };
     let slots = |page: &Page, port| {
         let host = page.run.picture.by_port(port);
@@ -302,13 +304,13 @@ fn forms_add_and_remove_a_node() {
             .map(scene::Segment::len)
             .sum::<u32>()
     };
-    press(&mut page, FormKind::Join, &["7006", "as-master"]);
-    press(&mut page, FormKind::Move, &["500", "7000", "7006"]);
+    press(&mut page, FormKind::AddNode, &["7006", "as-master"]);
+    press(&mut page, FormKind::Reshard, &["500", "7000", "7006"]);
     assert_eq!(slots(&page, 7006), 500, "{}", printed(&page));
-    press(&mut page, FormKind::Leave, &["7006", "7002"]);
+    press(&mut page, FormKind::RemoveNode, &["7006", "7002"]);
     assert_eq!((slots(&page, 7006), slots(&page, 7002)), (0, 5461 + 500), "{}", printed(&page));
     page.run.selected = page.run.picture.by_port(7006);
-    page.update(Msg::Did(QuickAction::SwitchOff));
+    page.update(Msg::QuickAction(QuickAction::Remove));
     assert_eq!(page.run.picture.by_port(7006), None);
 }
 
@@ -316,26 +318,27 @@ fn forms_add_and_remove_a_node() {
 #[test]
 fn a_link_with_two_branches_opens_both() {
     let mut page = page();
-    page.update(Msg::Went("#/lab".into()));
-    page.update(Msg::NodeChosen(HostIdx(2)));
-    page.update(Msg::Did(QuickAction::Kill));
+    page.update(Msg::UrlChanged("#/lab".into()));
+    page.update(Msg::NodeClicked(HostIdx(2)));
+    page.update(Msg::QuickAction(QuickAction::Kill));
     page.update(Msg::Clock(ClockMsg::To(page.now().plus_ms(20_000))));
     set_speed(&mut page, "10");
-    page.play.playing = true;
+    page.playback.playing = true;
     play(&mut page, 2);
     let (then, digest) = (page.now(), page.run.picture.digest);
     page.update(Msg::Clock(ClockMsg::To(Instant::from_millis(3000))));
-    page.update(Msg::NodeChosen(HostIdx(1)));
-    page.update(Msg::Did(QuickAction::Kill));
+    page.update(Msg::NodeClicked(HostIdx(1)));
+    page.update(Msg::QuickAction(QuickAction::Kill));
     assert_eq!(page.run.branches.others.len(), 1);
-    let Some(Cmd::CopyLink(fragment)) = page.update(Msg::Shared(ShareScope::All)).pop() else {
+    let Some(Cmd::CopyLink(fragment)) = page.update(Msg::ShareConfirmed(ShareScope::All)).pop()
+    else {
         panic!("no link")
     };
     let mut other = Page::new(Settings::default(), 1).unwrap();
-    other.update(Msg::Went(fragment));
+    other.update(Msg::UrlChanged(fragment));
     assert_eq!(other.run.picture.digest, page.run.picture.digest);
     let old = other.run.branches.others[0].origin.id;
-    other.update(Msg::BranchChosen(old));
+    other.update(Msg::SelectBranch(old));
     assert_eq!((other.now(), other.run.picture.digest), (then, digest));
 }
 
@@ -344,26 +347,26 @@ fn a_link_with_two_branches_opens_both() {
 fn every_form_is_translated() {
     let page = page();
     let all = [
-        FormKind::Move,
-        FormKind::HandOver,
-        FormKind::Join,
-        FormKind::Leave,
-        FormKind::Follow,
+        FormKind::Reshard,
+        FormKind::Failover,
+        FormKind::AddNode,
+        FormKind::RemoveNode,
+        FormKind::Replicate,
         FormKind::Size,
-        FormKind::Own,
-        FormKind::Slow,
-        FormKind::Lossy,
+        FormKind::PastedCluster,
+        FormKind::Latency,
+        FormKind::PacketLoss,
         FormKind::OneWay,
         FormKind::Machine,
-        FormKind::Program,
+        FormKind::App,
         FormKind::Setting(0),
     ];
     for messages in Lang::ALL.map(crate::i18n::Messages::new) {
-        let has = |key: String| assert!(messages.has(&key), "no {key}");
-        Group::ALL.iter().for_each(|group| has(format!("group-{}", group.id())));
+        let has = |key: String| assert!(messages.contains(&key), "no {key}");
+        ActionGroup::ALL.iter().for_each(|group| has(format!("group-{}", group.id())));
         for kind in all {
             has(format!("form-{}", kind.id()));
-            for field in Form::new(kind, &page).gaps(&page) {
+            for field in Form::new(kind, &page).fields(&page) {
                 if let FormField::Choice(choices) = field {
                     choices.iter().for_each(|choice| has(format!("choice-{choice}")));
                 }
@@ -377,29 +380,29 @@ fn every_form_is_translated() {
 fn a_clicker_shows_a_failover() {
     let mut page = page();
     page.settings.projector = true;
-    page.update(Msg::Went("#/lab".into()));
+    page.update(Msg::UrlChanged("#/lab".into()));
     let opened = page.now();
     play(&mut page, 5);
     assert_eq!(page.now(), opened);
-    let Some(NextPress::Deed(Action::Kill(dead))) = page.run.coming.clone() else {
+    let Some(NextPress::Apply(Action::Kill(dead))) = page.run.next_press.clone() else {
         panic!("{page:?}")
     };
-    page.update(Msg::Clock(ClockMsg::On));
+    page.update(Msg::Clock(ClockMsg::ClickerForward));
     let mut events = Vec::new();
-    while page.run.coming != Some(NextPress::Deed(Action::Restart(dead))) {
-        page.update(Msg::Clock(ClockMsg::On));
+    while page.run.next_press != Some(NextPress::Apply(Action::Restart(dead))) {
+        page.update(Msg::Clock(ClockMsg::ClickerForward));
         play(&mut page, 20);
-        assert!(!page.play.playing, "it stands until it was read");
-        events.push(page.run.mark_here().unwrap().kind.id());
+        assert!(!page.playback.playing, "it stands until it was read");
+        events.push(page.run.current_mark().unwrap().kind.id());
     }
     assert_eq!(events, ["client", "pfail", "fail", "election", "elected", "serving"]);
     let (served, at) = (page.run.scene.served, page.now());
     assert_eq!(served, 16_384);
     // Going back and forward again creates no branch.
-    page.update(Msg::Clock(ClockMsg::Back));
+    page.update(Msg::Clock(ClockMsg::ClickerBack));
     assert!(page.now() < at);
     for _ in 0..2 {
-        page.update(Msg::Clock(ClockMsg::On));
+        page.update(Msg::Clock(ClockMsg::ClickerForward));
     }
     assert_eq!(page.now(), at);
     assert!(page.run.branches.others.is_empty());
@@ -409,11 +412,11 @@ fn a_clicker_shows_a_failover() {
 #[test]
 fn an_action_without_a_selection_waits_for_a_node() {
     let mut page = page();
-    page.update(Msg::Went("#/lab".into()));
-    page.update(Msg::Did(QuickAction::Kill));
-    assert_eq!(page.run.tool, Tool::Aim(QuickAction::Kill));
+    page.update(Msg::UrlChanged("#/lab".into()));
+    page.update(Msg::QuickAction(QuickAction::Kill));
+    assert_eq!(page.run.tool, Tool::PickNode(QuickAction::Kill));
     assert!(page.run.sim.world().journal().is_empty());
-    page.update(Msg::NodeChosen(HostIdx(1)));
+    page.update(Msg::NodeClicked(HostIdx(1)));
     assert!(!page.run.picture.is_up(HostIdx(1)));
     assert_eq!((page.run.tool.clone(), page.run.selected), (Tool::None, Some(HostIdx(1))));
 }
@@ -422,24 +425,24 @@ fn an_action_without_a_selection_waits_for_a_node() {
 #[test]
 fn a_new_cluster_keeps_the_old_run_as_a_branch() {
     let mut page = page();
-    page.update(Msg::Went("#/lab".into()));
+    page.update(Msg::UrlChanged("#/lab".into()));
     page.act(Action::Kill(HostIdx(1)));
     let first = page.run.picture.digest;
-    page.update(Msg::Form(FormMsg::Opened(FormKind::Size)));
-    page.update(Msg::Form(FormMsg::Filled(0, "2".into())));
-    page.update(Msg::Form(FormMsg::Done));
+    page.update(Msg::Form(FormMsg::Open(FormKind::Size)));
+    page.update(Msg::Form(FormMsg::SetField(0, "2".into())));
+    page.update(Msg::Form(FormMsg::Submit));
     assert_eq!(page.run.scene.voters, 2);
-    let Some(Cmd::CopyLink(link)) = page.update(Msg::Shared(ShareScope::All)).pop() else {
+    let Some(Cmd::CopyLink(link)) = page.update(Msg::ShareConfirmed(ShareScope::All)).pop() else {
         panic!()
     };
     let mut other = Page::new(Settings::default(), 1).unwrap();
-    other.update(Msg::Went(link));
+    other.update(Msg::UrlChanged(link));
     for page in [&mut page, &mut other] {
         let old = page.run.branches.others[0].origin.id;
-        page.update(Msg::BranchChosen(old));
+        page.update(Msg::SelectBranch(old));
         assert_eq!(page.run.picture.digest, first);
         let new = page.run.branches.others[0].origin.id;
-        page.update(Msg::Compared(Some(new)));
+        page.update(Msg::CompareBranch(Some(new)));
         assert_eq!(page.run.other().unwrap().scene.voters, 2);
     }
 }

@@ -26,81 +26,87 @@ impl Page {
         since_refresh_ms: f64,
         mut has_time: impl FnMut() -> bool,
     ) -> bool {
-        let moved = self.pass(screen_ms, elapsed_ms, since_refresh_ms, &mut has_time);
+        let moved = self.advance(screen_ms, elapsed_ms, since_refresh_ms, &mut has_time);
         // The forecast gets the part of the frame budget that the run has left.
-        self.run.forecast.look_on(has_time) || moved
+        self.run.forecast.advance(has_time) || moved
     }
 
-    fn pass(
+    fn advance(
         &mut self,
         screen_ms: f64,
         elapsed_ms: f64,
         since_refresh_ms: f64,
         mut has_time: impl FnMut() -> bool,
     ) -> bool {
-        self.run.air.settle(screen_ms);
+        self.run.animations.remove_finished(screen_ms);
         if self.route == Route::Attach {
-            return self.attached.pass(screen_ms, since_refresh_ms);
+            return self.attached.tick(screen_ms, since_refresh_ms);
         }
         if self.drills.seek_target().is_some() {
             let has_arrived = self.drills.continue_seek(&mut self.run.sim, has_time);
             if has_arrived {
-                self.jumped();
+                self.after_seek();
             }
             return has_arrived;
         }
-        if self.run.turning.look_on(&mut has_time) {
+        if self.run.counterfactual.advance(&mut has_time) {
             return true;
         }
-        if !self.play.playing {
+        if !self.playback.playing {
             return false;
         }
         let before = (self.run.sim.world().next_seq(), self.run.sim.history().marks().len());
-        if self.lesson.motion.is_some() {
-            if self.move_on(elapsed_ms, has_time) {
-                self.arrive();
+        if self.lesson.transition.is_some() {
+            if self.advance_animation(elapsed_ms, has_time) {
+                self.finish_animation();
                 return true;
             }
         } else {
-            self.play.tick(elapsed_ms);
-            let clock = Instant::from_micros(self.play.clock_us);
-            self.run.sim.advance(self.play.until.map_or(clock, |until| until.min(clock)), has_time);
+            self.playback.tick(elapsed_ms);
+            let clock = Instant::from_micros(self.playback.clock_us);
+            self.run
+                .sim
+                .advance(self.playback.until.map_or(clock, |until| until.min(clock)), has_time);
             // If the frame budget ran out, the clock waits for the simulation.
-            self.play.clock_us = self.play.clock_us.min(self.run.sim.now().as_micros());
+            self.playback.clock_us = self.playback.clock_us.min(self.run.sim.now().as_micros());
         }
-        if self.arrived_at_news() {
+        if self.pause_if_at_target() {
             return true;
         }
-        let speed = (!self.settings.still).then_some(self.play.tempo.speed);
+        let speed = (!self.settings.reduced_motion).then_some(self.playback.tempo.speed);
         // Messages that arrived before a lesson's animation began are not shown again.
-        let began = self.lesson.motion.as_ref().map(|motion| motion.from);
-        self.run.take_off(&self.staging, screen_ms, speed, began);
-        if self.lesson.motion.is_some() && self.staging.shows(&Layer::Ports) {
-            self.run.knock(screen_ms);
+        let began = self.lesson.transition.as_ref().map(|motion| motion.from);
+        self.run.animate_messages(&self.staging, screen_ms, speed, began);
+        if self.lesson.transition.is_some() && self.staging.shows(&Layer::Ports) {
+            self.run.animate_blocked_dials(screen_ms);
         }
-        if let Some(other) = self.run.bring_along() {
-            other.air.settle(screen_ms);
-            other.take_off(&self.staging, screen_ms, speed, None);
+        if let Some(other) = self.run.sync_other() {
+            other.animations.remove_finished(screen_ms);
+            other.animate_messages(&self.staging, screen_ms, speed, None);
         }
         let eventful = self.run.sim.history().marks().len() != before.1;
         if !eventful && since_refresh_ms < REFRESH_INTERVAL_MS {
             return false;
         }
         let was_manager_running = self.run.picture.terminal != Terminal::Free;
-        self.look();
+        self.refresh();
         if was_manager_running && self.run.picture.terminal == Terminal::Free {
-            self.told_end();
+            self.report_manager_exit();
         }
-        if self.lesson.motion.is_none() {
-            self.play.tempo =
-                playback::tempo(self.play.speed, &self.run.sim, &self.run.picture, &self.run.scene);
+        if self.lesson.transition.is_none() {
+            self.playback.tempo = playback::tempo(
+                self.playback.speed,
+                &self.run.sim,
+                &self.run.picture,
+                &self.run.scene,
+            );
         }
         true
     }
 
     /// Reports the exit status of the cluster manager, for readers who are not watching the
     /// console.
-    fn told_end(&mut self) {
+    fn report_manager_exit(&mut self) {
         let past = self.run.sim.history().until(self.run.picture.now).iter().rev();
         let good = past.clone().find_map(|record| match record.what {
             What::Ended { good } => Some(good),
@@ -111,118 +117,120 @@ impl Page {
             _ => None,
         });
         if let (Some(good), Some(args)) = (good, job) {
-            self.notice = Some(Notice::Ended {
-                job: crate::source::history::manager_subcommand(&args).into(),
-                good,
+            self.notice = Some(Notice::ManagerExited {
+                subcommand: crate::source::history::manager_subcommand(&args).into(),
+                succeeded: good,
             });
-            self.later.push(Cmd::CloseNotice);
+            self.deferred.push(Cmd::CloseNoticeLater);
         }
     }
 
     /// Handles a message, and returns its side effects.
     pub fn update(&mut self, msg: Msg) -> Vec<Cmd> {
-        let cmds = self.take_in(msg);
-        self.keep_twin();
-        let card = self.run.asked.filter(|_| self.tab == Tab::Why);
-        self.run.update_counterfactual(card, self.play.playing);
+        let cmds = self.dispatch(msg);
+        self.sync_twin();
+        let card = self.run.question.filter(|_| self.tab == Tab::Why);
+        self.run.update_counterfactual(card, self.playback.playing);
         self.run.update_forecast(card);
-        self.look_ahead();
+        self.plan_next_press();
         cmds
     }
 
-    fn take_in(&mut self, msg: Msg) -> Vec<Cmd> {
+    fn dispatch(&mut self, msg: Msg) -> Vec<Cmd> {
         match msg {
-            Msg::Went(fragment) => return self.open_address(&fragment),
-            Msg::ProgressWanted(transfer) => return vec![Cmd::Carry(transfer)],
-            Msg::ProgressBrought(encoded) => return self.unpack(&encoded),
-            Msg::Sent(route) => return vec![Cmd::Address(route.fragment())],
-            Msg::NodeChosen(host) => match self.answer_of(host) {
-                Some(press) => return self.in_lesson(LessonMsg::Pressed(press)),
-                None => self.node_chosen(host),
+            Msg::UrlChanged(fragment) => return self.open_fragment(&fragment),
+            Msg::ExportProgress(transfer) => return vec![Cmd::TransferProgress(transfer)],
+            Msg::ImportProgress(encoded) => return self.import_progress(&encoded),
+            Msg::Navigate(route) => return vec![Cmd::Navigate(route.fragment())],
+            Msg::NodeClicked(host) => match self.quiz_answer_for(host) {
+                Some(press) => return self.update_lesson(LessonMsg::Pressed(press)),
+                None => self.on_node_clicked(host),
             },
             Msg::NodeFocused(host) => {
                 self.run.selected = Some(host);
-                return vec![Cmd::Focus(self.run.picture.port(host))];
+                return vec![Cmd::FocusNode(self.run.picture.port(host))];
             }
-            Msg::LetGo => self.let_go(),
-            Msg::EyesTurned { god } => {
-                self.run.turn_eyes(god);
-                self.look();
+            Msg::Dismiss => self.dismiss(),
+            Msg::NextObserver { reset: god } => {
+                self.run.next_observer(god);
+                self.refresh();
             }
-            Msg::EyesChosen(port) => {
-                self.run.eyes = port.and_then(|port| self.run.picture.by_port(port));
-                self.look();
+            Msg::SetObserver(port) => {
+                self.run.observer = port.and_then(|port| self.run.picture.by_port(port));
+                self.refresh();
             }
-            Msg::Did(action) => self.deed(action),
-            Msg::WallBuilt => {
+            Msg::QuickAction(action) => self.apply_quick_action(action),
+            Msg::ConfirmPartition => {
                 if let Some(groups) = self.run.tool.groups() {
                     self.run.tool = Tool::None;
                     self.act(Action::Partition(groups));
                 }
             }
-            Msg::Asked(host, why) => self.ask(host, why),
+            Msg::AskWhy(host, why) => self.ask(host, why),
             Msg::WhyPressed => {
                 self.tab = Tab::Why;
                 self.run.ask_about_selection();
             }
-            Msg::Turned => self.turn(),
-            Msg::LogFiltered(host) => self.run.log_of = host,
-            Msg::TabChosen(tab) => self.tab = tab,
-            Msg::LangChosen(lang) => return self.lang_chosen(lang),
-            Msg::ThemeFlipped => return vec![self.settings.toggle_theme()],
-            Msg::ProfileFlipped => self.profile_flipped(),
-            Msg::LanesFlipped => self.settings.lanes ^= true,
-            Msg::GroupChosen(group) => {
+            Msg::OpenCounterfactual => self.open_counterfactual(),
+            Msg::FilterLog(host) => self.run.log_filter = host,
+            Msg::SelectTab(tab) => self.tab = tab,
+            Msg::SetLang(lang) => return self.set_lang(lang),
+            Msg::ToggleTheme => return vec![self.settings.toggle_theme()],
+            Msg::ToggleProjector => self.toggle_projector(),
+            Msg::ToggleLanes => self.settings.lanes ^= true,
+            Msg::SelectGroup(group) => {
                 self.group = group;
                 self.run.form = None;
             }
-            Msg::AllToolsWanted => self.show_all_tools(),
-            Msg::Form(msg) => self.fill(msg),
-            Msg::BranchChosen(id) => self.go_to_branch(id),
-            Msg::Compared(id) => self.compare(id),
-            Msg::LossAsked(app, write) => self.ask_loss(app, write),
-            Msg::FileOpened(text) => {
+            Msg::ShowAllTools => self.show_all_tools(),
+            Msg::Form(msg) => self.update_form(msg),
+            Msg::SelectBranch(id) => self.go_to_branch(id),
+            Msg::CompareBranch(id) => self.compare(id),
+            Msg::ExplainLostWrite(app, write) => self.ask_loss(app, write),
+            Msg::ImportRun(text) => {
                 self.overlay = None;
                 self.open_link(text.trim());
             }
-            Msg::SituationsCame(all) => return self.situations_came(all),
-            Msg::Version(msg) => return self.about_versions(msg),
-            Msg::FactsCame(lang, all) if lang == self.settings.lang => self.by_version = all,
-            Msg::FactsCame(..) => {}
-            Msg::Log(msg) => return self.about_log(msg),
-            Msg::Drill(msg) => return self.in_drill(msg),
-            Msg::Heard(report) => return self.heard(report.map(|report| *report)),
-            Msg::CopyWanted => return self.copy_living(),
-            Msg::SituationChosen(at) => return self.choose_situation(at),
-            Msg::RuleChosen(at) => return self.choose_rule(at),
-            Msg::Overlaid(overlay) => self.lay_over(overlay),
-            Msg::FileWanted(what) => return vec![Cmd::Make(what)],
-            Msg::SharePressed => return self.share(ShareScope::Run),
-            Msg::Shared(what) => return self.send(what),
-            Msg::WantedInFull => {
-                self.play.playing = false;
-                return vec![Cmd::Open(self.part(""))];
+            Msg::SituationsLoaded(all) => return self.on_situations_loaded(all),
+            Msg::Version(msg) => return self.update_versions(msg),
+            Msg::VersionFactsLoaded(lang, all) if lang == self.settings.lang => {
+                self.version_facts = all;
             }
-            Msg::ExcerptCopied => return self.share(ShareScope::Excerpt),
-            Msg::Wished(wish) => return self.wished(wish),
-            Msg::Noticed(notice) => self.notice = Some(notice),
-            Msg::NoticeClosed => self.notice = None,
-            Msg::Restarted => self.restart(),
+            Msg::VersionFactsLoaded(..) => {}
+            Msg::Log(msg) => return self.update_log_explainer(msg),
+            Msg::Drill(msg) => return self.update_drill(msg),
+            Msg::LiveReport(report) => return self.on_live_report(report.map(|report| *report)),
+            Msg::SimulateLiveCluster => return self.simulate_live_cluster(),
+            Msg::OpenSituation(at) => return self.open_situation(at),
+            Msg::CompareWithoutRule(at) => return self.compare_without_rule(at),
+            Msg::SetOverlay(overlay) => self.set_overlay(overlay),
+            Msg::Export(what) => return vec![Cmd::Export(what)],
+            Msg::Share => return self.share(ShareScope::Run),
+            Msg::ShareConfirmed(what) => return self.share_confirmed(what),
+            Msg::OpenFullPage => {
+                self.playback.playing = false;
+                return vec![Cmd::OpenWindow(self.url_suffix(""))];
+            }
+            Msg::CopyEmbedCode => return self.share(ShareScope::Embed),
+            Msg::FrameRequest(wish) => return self.handle_frame_request(wish),
+            Msg::ShowNotice(notice) => self.notice = Some(notice),
+            Msg::CloseNotice => self.notice = None,
+            Msg::Restart => self.restart(),
             Msg::Resized { narrow } => {
                 self.settings.narrow = narrow;
-                self.dress_stage();
-                self.look();
+                self.update_staging();
+                self.refresh();
             }
-            Msg::Clock(msg) => self.clock(msg),
+            Msg::Clock(msg) => self.update_clock(msg),
             Msg::Console(msg) => return self.update_console(msg),
-            Msg::Lesson(msg) => return self.in_lesson(msg),
-            Msg::Typing(msg) => return self.in_terminal(msg),
+            Msg::Lesson(msg) => return self.update_lesson(msg),
+            Msg::Terminal(msg) => return self.update_terminal(msg),
         }
         Vec::new()
     }
 
     fn update_console(&mut self, msg: ConsoleMsg) -> Vec<Cmd> {
-        let Some(event) = self.console.update(msg, &mut self.run, &self.pasted) else {
+        let Some(event) = self.console.update(msg, &mut self.run, &self.pasted_nodes) else {
             return Vec::new();
         };
         match event {
@@ -232,107 +240,107 @@ impl Page {
             }
             ConsoleEvent::Edited => return vec![Cmd::FocusConsole],
             ConsoleEvent::Interrupted => {}
-            ConsoleEvent::Answered => self.play.playing = true,
+            ConsoleEvent::Answered => self.playback.playing = true,
             ConsoleEvent::Executed { needs_time } => {
                 self.tab = Tab::Console;
-                self.play.playing |= needs_time;
+                self.playback.playing |= needs_time;
             }
         }
-        self.look();
+        self.refresh();
         Vec::new()
     }
 
-    fn lay_over(&mut self, overlay: Option<Overlay>) {
+    fn set_overlay(&mut self, overlay: Option<Overlay>) {
         // Pause, so that an exported picture shows this moment. A lesson controls its own clock.
         if overlay == Some(Overlay::Files) && matches!(self.route, Route::Lab { .. }) {
-            self.play.playing = false;
+            self.playback.playing = false;
         }
         self.overlay = overlay;
     }
 
-    pub(super) fn clock(&mut self, msg: ClockMsg) {
-        if msg != ClockMsg::On {
-            self.play.until = None;
+    pub(super) fn update_clock(&mut self, msg: ClockMsg) {
+        if msg != ClockMsg::ClickerForward {
+            self.playback.until = None;
         }
         match msg {
-            ClockMsg::On => self.click_on(),
-            ClockMsg::Back => self.click_back(),
-            ClockMsg::Play => {
-                self.play.playing ^= true;
+            ClockMsg::ClickerForward => self.clicker_forward(),
+            ClockMsg::ClickerBack => self.clicker_back(),
+            ClockMsg::TogglePlay => {
+                self.playback.playing ^= true;
                 // The picture may be 0.1 s old, which is three simulated seconds at 30x.
-                self.look();
+                self.refresh();
             }
-            ClockMsg::Speed(speed) => self.play.speed = speed,
-            ClockMsg::Shift { up } => self.play.speed = self.play.speed.shifted(up),
-            ClockMsg::Zoomed { closer } => {
-                self.play.zoom(closer, self.run.sim.now(), self.run.sim.end());
+            ClockMsg::Speed(speed) => self.playback.speed = speed,
+            ClockMsg::ShiftSpeed { up } => self.playback.speed = self.playback.speed.shifted(up),
+            ClockMsg::Zoom { closer } => {
+                self.playback.zoom(closer, self.run.sim.now(), self.run.sim.end());
             }
             ClockMsg::Step => {
-                self.play.playing = false;
+                self.playback.playing = false;
                 self.run.sim.step();
-                self.jumped();
+                self.after_seek();
             }
             ClockMsg::StepBack => {
-                self.play.playing = false;
+                self.playback.playing = false;
                 self.run.sim.step_back();
-                self.jumped();
+                self.after_seek();
             }
             ClockMsg::Next => {
-                self.play.playing = false;
-                if self.run.next_in_both() {
-                    self.stand_at_mark();
+                self.playback.playing = false;
+                if self.run.seek_next_event() {
+                    self.open_card_at_mark();
                 } else {
-                    self.notice = Some(Notice::Quiet);
-                    self.later.push(Cmd::CloseNotice);
-                    self.jumped();
+                    self.notice = Some(Notice::NoEventAhead);
+                    self.deferred.push(Cmd::CloseNoticeLater);
+                    self.after_seek();
                 }
             }
             ClockMsg::Previous => {
-                let before = self.run.sim.history().news_before(self.run.sim.now());
-                self.stop_at(before.map_or(Instant::ZERO, |m| m.at));
-                self.stand_at_mark();
+                let before = self.run.sim.history().key_event_before(self.run.sim.now());
+                self.pause_at(before.map_or(Instant::ZERO, |m| m.at));
+                self.open_card_at_mark();
             }
-            ClockMsg::ToStart => self.stop_at(Instant::ZERO),
-            ClockMsg::ToEnd => self.stop_at(self.run.sim.end()),
+            ClockMsg::ToStart => self.pause_at(Instant::ZERO),
+            ClockMsg::ToEnd => self.pause_at(self.run.sim.end()),
             ClockMsg::Dragged(at) => {
                 // The open card is about another time, unless it is about a lost write.
-                self.run.asked =
-                    self.run.asked.filter(|card| matches!(card, WhyQuestion::Loss(..)));
-                self.stop_at(at.min(self.run.sim.end()));
+                self.run.question =
+                    self.run.question.filter(|card| matches!(card, WhyQuestion::LostWrite(..)));
+                self.pause_at(at.min(self.run.sim.end()));
             }
-            ClockMsg::To(at) => self.stop_at(at.min(self.run.sim.end())),
+            ClockMsg::To(at) => self.pause_at(at.min(self.run.sim.end())),
             ClockMsg::ToRecord(seq, at) => {
-                self.stop_at(at);
+                self.pause_at(at);
                 self.open_card(seq);
-                if let Some(host) = self.run.sim.history().item(seq).and_then(|r| r.host) {
+                if let Some(host) = self.run.sim.history().record(seq).and_then(|r| r.host) {
                     self.run.selected = Some(host);
                 }
             }
         }
-        if self.play.playing && self.play.until.is_none() {
-            self.play.until = self.run.last_line();
+        if self.playback.playing && self.playback.until.is_none() {
+            self.playback.until = self.run.situation_end();
         }
-        self.play.tempo =
-            playback::tempo(self.play.speed, &self.run.sim, &self.run.picture, &self.run.scene);
+        self.playback.tempo =
+            playback::tempo(self.playback.speed, &self.run.sim, &self.run.picture, &self.run.scene);
     }
 
-    pub(super) fn stop_at(&mut self, at: Instant) {
-        self.play.playing = false;
-        self.run.echo.clear();
+    pub(super) fn pause_at(&mut self, at: Instant) {
+        self.playback.playing = false;
+        self.run.equivalent_commands.clear();
         self.run.sim.seek(at);
-        self.jumped();
+        self.after_seek();
     }
 
     /// The Why card opens by itself when the clock stops at an interesting moment.
-    fn stand_at_mark(&mut self) {
-        self.jumped();
-        if let Some(mark) = self.run.mark_here() {
+    fn open_card_at_mark(&mut self) {
+        self.after_seek();
+        if let Some(mark) = self.run.current_mark() {
             self.open_card(mark.seq);
         }
     }
 
     fn open_card(&mut self, seq: u64) {
-        self.run.asked = Some(self.run.card_of(seq));
+        self.run.question = Some(self.run.card_for(seq));
         // Do not leave a tab that the reader has chosen.
         if self.tab == Tab::Node {
             self.tab = Tab::Why;
@@ -346,21 +354,21 @@ impl Page {
             return;
         };
         let cause = ledger::loss_cause(history, &self.run.picture, &lost);
-        self.run.asked = Some(WhyQuestion::Loss(app, write));
+        self.run.question = Some(WhyQuestion::LostWrite(app, write));
         self.tab = Tab::Why;
         if let Some((at, ..)) = cause {
-            self.stop_at(at);
+            self.pause_at(at);
         }
     }
 
     fn ask(&mut self, host: HostIdx, why: Why) {
-        self.run.asked = Some(WhyQuestion::Question(host, why));
+        self.run.question = Some(WhyQuestion::Question(host, why));
         self.tab = Tab::Why;
     }
 
-    fn lang_chosen(&mut self, lang: Lang) -> Vec<Cmd> {
+    fn set_lang(&mut self, lang: Lang) -> Vec<Cmd> {
         self.settings.lang = lang;
-        let store = Cmd::Remember("lang".into(), lang.id().into());
+        let store = Cmd::Store("lang".into(), lang.id().into());
         if matches!(self.route, Route::Lab { .. }) {
             // The loaded lesson is in the old language.
             self.lesson = super::LessonState::default();
@@ -368,14 +376,14 @@ impl Page {
         core::iter::once(store).chain(self.route.load(lang)).collect()
     }
 
-    fn profile_flipped(&mut self) {
+    fn toggle_projector(&mut self) {
         self.settings.projector ^= true;
         if self.settings.projector {
             // A projector needs the contrast of the light theme.
             self.settings.theme = Theme::Light;
-            self.play.playing = false;
+            self.playback.playing = false;
         }
-        self.dress_stage();
-        self.look();
+        self.update_staging();
+        self.refresh();
     }
 }

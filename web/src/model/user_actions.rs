@@ -4,15 +4,15 @@ use slotscope_core::sim::{Action, HostIdx, Plan};
 
 use super::{
     Cmd, Form, FormKind, FormMsg, Notice, Page, QuickAction, Side, Tool,
-    act::address,
-    lab_actions::{self, Group},
+    lab_actions::{self, ActionGroup},
+    quick_actions::address,
 };
-use crate::source::sim::{lab_plan, lab_plan_of};
+use crate::source::sim::{lab_plan, sized_lab_plan};
 
 impl Page {
-    pub(super) fn node_chosen(&mut self, host: HostIdx) {
+    pub(super) fn on_node_clicked(&mut self, host: HostIdx) {
         match &mut self.run.tool {
-            Tool::Wall(sides) => {
+            Tool::Partition(sides) => {
                 if let Some(side) = sides.get_mut(usize::from(host.0)) {
                     *side = match side {
                         Side::Near => Side::Far,
@@ -39,28 +39,28 @@ impl Page {
             }
             // A second click on the same node does not complete the link.
             Tool::Link(_) => {}
-            Tool::Aim(QuickAction::Link) => {
+            Tool::PickNode(QuickAction::Link) => {
                 self.run.tool = Tool::Link(host);
                 self.run.selected = Some(host);
             }
-            Tool::Aim(action) => {
+            Tool::PickNode(action) => {
                 let action = *action;
                 self.run.tool = Tool::None;
                 self.run.selected = Some(host);
-                self.deed(action);
+                self.apply_quick_action(action);
             }
             Tool::None => {
                 self.run.selected = if self.run.selected == Some(host) { None } else { Some(host) };
                 // The displayed command was for another node.
-                self.run.echo.clear();
+                self.run.equivalent_commands.clear();
                 // Show the actions for the selected node.
-                self.group = Group::Server;
+                self.group = ActionGroup::Server;
                 self.run.form = None;
             }
         }
     }
 
-    pub(super) fn let_go(&mut self) {
+    pub(super) fn dismiss(&mut self) {
         if self.overlay.is_some() {
             self.overlay = None;
         } else if self.run.tool != Tool::None {
@@ -72,50 +72,50 @@ impl Page {
         }
     }
 
-    pub(super) fn deed(&mut self, action: QuickAction) {
+    pub(super) fn apply_quick_action(&mut self, action: QuickAction) {
         let machine = |p: &Self, h: HostIdx| p.run.picture.hosts.get(usize::from(h.0)).cloned();
         let chosen = self.run.selected.and_then(|h| machine(self, h).map(|state| (h, state)));
         match (action, chosen) {
             (QuickAction::Kill, Some((host, state))) if state.up => self.act(Action::Kill(host)),
             (QuickAction::Restart, Some((host, state))) if !state.up => {
-                self.act(Action::Restart(host))
+                self.act(Action::Restart(host));
             }
             (QuickAction::Freeze, Some((host, state))) if state.up => {
                 self.act(if state.frozen { Action::Thaw(host) } else { Action::Freeze(host) });
             }
             (QuickAction::FreeDisk, Some((host, _))) => self.act(Action::DiskFull(host, false)),
-            (QuickAction::Wall, _) => {
+            (QuickAction::Partition, _) => {
                 self.run.tool = match self.run.tool {
-                    Tool::Wall(_) => Tool::None,
-                    Tool::None | Tool::Link(_) | Tool::Aim(_) => {
+                    Tool::Partition(_) => Tool::None,
+                    Tool::None | Tool::Link(_) | Tool::PickNode(_) => {
                         let mut sides = vec![Side::Near; self.run.picture.hosts.len()];
                         if let Some(side) =
                             self.run.selected.and_then(|h| sides.get_mut(usize::from(h.0)))
                         {
                             *side = Side::Far;
                         }
-                        Tool::Wall(sides)
+                        Tool::Partition(sides)
                     }
                 };
             }
             (QuickAction::Heal, _) => self.act(Action::Heal),
             (QuickAction::Undo, _) => {
-                self.run.leave_card();
+                self.run.save_card();
                 if self.run.branches.undo(&mut self.run.sim) {
-                    self.run.drop_card();
-                    self.play.playing = false;
-                    self.run.echo.clear();
-                    self.jumped();
+                    self.run.invalidate_card();
+                    self.playback.playing = false;
+                    self.run.equivalent_commands.clear();
+                    self.after_seek();
                 }
             }
             (QuickAction::Redo, _) => {
                 if self.run.branches.redo(&mut self.run.sim) {
-                    self.run.asked = self.run.cards.get(&self.run.branches.here.id).copied();
-                    self.jumped();
+                    self.run.question = self.run.cards.get(&self.run.branches.current.id).copied();
+                    self.after_seek();
                 }
             }
             (QuickAction::Create, _) => {
-                let up = self.run.picture.here().filter(|at| self.run.picture.is_up(*at));
+                let up = self.run.picture.present_hosts().filter(|at| self.run.picture.is_up(*at));
                 let all: Vec<String> = up.map(|at| address(self.run.picture.port(at))).collect();
                 let replicas = if all.len() < 6 { "0" } else { "1" };
                 let mut args = vec!["create".to_owned()];
@@ -123,22 +123,22 @@ impl Page {
                 args.extend(["--cluster-replicas", replicas, "--cluster-yes"].map(Into::into));
                 self.run_manager(args);
             }
-            (QuickAction::Balance, _) => {
-                let entry = self.run.picture.here().find(|at| self.run.picture.is_up(*at));
+            (QuickAction::Rebalance, _) => {
+                let entry = self.run.picture.present_hosts().find(|at| self.run.picture.is_up(*at));
                 let entry = entry.map_or(7000, |at| self.run.picture.port(at));
                 let args = ["rebalance", &address(entry), "--cluster-use-empty-masters"];
                 self.run_manager(args.map(Into::into).to_vec());
             }
             (QuickAction::RestartAll, _) => {
-                let all: Vec<HostIdx> = self.run.picture.here().collect();
+                let all: Vec<HostIdx> = self.run.picture.present_hosts().collect();
                 let kills = all.iter().map(|at| Action::Kill(*at));
                 self.act_all(kills.chain(all.iter().map(|at| Action::Restart(*at))).collect());
             }
-            (QuickAction::SwitchOff, Some((host, _))) => {
+            (QuickAction::Remove, Some((host, _))) => {
                 self.act(Action::Remove(host));
                 self.run.selected = None;
             }
-            (QuickAction::EndProgram, _) => {
+            (QuickAction::StopApp, _) => {
                 if let Some(last) = self.run.picture.ledgers.iter().rposition(|app| !app.over) {
                     self.act(Action::AppEnds(u16::try_from(last).unwrap_or(u16::MAX)));
                 }
@@ -147,10 +147,10 @@ impl Page {
             (QuickAction::Link, Some((host, _))) => self.run.tool = Tool::Link(host),
             (QuickAction::Kill | QuickAction::Freeze | QuickAction::Link, None) => {
                 self.run.selected = None;
-                self.run.tool = Tool::Aim(action);
+                self.run.tool = Tool::PickNode(action);
             }
             (
-                QuickAction::SwitchOff
+                QuickAction::Remove
                 | QuickAction::Kill
                 | QuickAction::Restart
                 | QuickAction::Freeze
@@ -163,52 +163,53 @@ impl Page {
     /// Starts the cluster manager, and playback, because the manager needs time to pass.
     pub(super) fn run_manager(&mut self, args: Vec<String>) {
         self.act(Action::Manage(args));
-        self.play.playing = true;
+        self.playback.playing = true;
     }
 
-    pub(super) fn fill(&mut self, msg: FormMsg) {
+    pub(super) fn update_form(&mut self, msg: FormMsg) {
         match msg {
-            FormMsg::Opened(kind) => {
+            FormMsg::Open(kind) => {
                 self.run.form = Some(Form::new(kind, self));
-                if kind == FormKind::Own {
-                    self.later.push(Cmd::FocusConsole);
+                if kind == FormKind::PastedCluster {
+                    self.deferred.push(Cmd::FocusConsole);
                 }
             }
-            FormMsg::Filled(at, value) => {
+            FormMsg::SetField(at, value) => {
                 let Some(form) = &mut self.run.form else { return };
-                if form.asks == FormKind::Own {
+                if form.kind == FormKind::PastedCluster {
                     // Keep the text when the form closes: fetching it again takes effort.
-                    self.pasted.clone_from(&value);
+                    self.pasted_nodes.clone_from(&value);
                 }
                 if let Some(field) = form.values.get_mut(at) {
                     *field = value;
                 }
             }
-            FormMsg::Done => {
+            FormMsg::Submit => {
                 let Some(form) = self.run.form.take() else { return };
                 match form.outcome(self) {
-                    lab_actions::Outcome::Do(actions) => {
+                    lab_actions::Outcome::Apply(actions) => {
                         // The manager's work takes time.
                         let manages = actions.iter().any(|a| matches!(a, Action::Manage(_)));
                         self.act_all(actions);
-                        self.play.playing |= manages;
+                        self.playback.playing |= manages;
                     }
-                    lab_actions::Outcome::Begin(masters, replicas) => {
+                    lab_actions::Outcome::NewCluster(masters, replicas) => {
                         let seed = self.run.sim.world().plan().seed;
-                        self.begin(lab_plan_of(seed, masters, replicas));
+                        self.start_run(sized_lab_plan(seed, masters, replicas));
                     }
-                    lab_actions::Outcome::Stand(nodes) => {
+                    lab_actions::Outcome::PastedCluster(nodes) => {
                         let seed = self.run.sim.world().plan().seed;
-                        self.begin(Plan { nodes, ..lab_plan(seed) });
+                        self.start_run(Plan { nodes, ..lab_plan(seed) });
                     }
-                    lab_actions::Outcome::Without(guard) => {
-                        if let Some(id) = self.take_out(&guard) {
+                    lab_actions::Outcome::DisableRule(guard) => {
+                        if let Some(id) = self.branch_without_rule(&guard) {
                             self.go_to_branch(id);
                         }
                     }
-                    lab_actions::Outcome::Unclear => {
+                    lab_actions::Outcome::Invalid => {
                         // Errors in a pasted text are shown below its field.
-                        self.notice = (form.asks != FormKind::Own).then_some(Notice::Unclear);
+                        self.notice =
+                            (form.kind != FormKind::PastedCluster).then_some(Notice::InvalidForm);
                         self.run.form = Some(form);
                     }
                 }
@@ -227,12 +228,12 @@ mod tests {
     fn a_pasted_cluster_fails_over_and_can_be_shared() {
         const NODES: &str = include_str!("../../../core/tests/cluster-nodes/redis-8.2-hosts.txt");
         let mut page = Page::new(Settings::default(), 42).unwrap();
-        page.update(Msg::Went("#/lab".into()));
+        page.update(Msg::UrlChanged("#/lab".into()));
         let before = page.run.picture.digest;
         let paste = |page: &mut Page, text: &str| {
-            page.update(Msg::Form(FormMsg::Opened(FormKind::Own)));
-            page.update(Msg::Form(FormMsg::Filled(0, text.into())));
-            page.update(Msg::Form(FormMsg::Done));
+            page.update(Msg::Form(FormMsg::Open(FormKind::PastedCluster)));
+            page.update(Msg::Form(FormMsg::SetField(0, text.into())));
+            page.update(Msg::Form(FormMsg::Submit));
         };
         // Invalid text changes nothing, and stays in the form to be corrected.
         paste(&mut page, &NODES[..NODES.len() / 2]);
@@ -249,28 +250,29 @@ mod tests {
         assert!(page.run.picture.ids.contains_key(&NODES[..40].parse().unwrap()));
         // Commands from a runbook use the real address.
         let line = "redis-cli -h 127.0.82.12 -p 6379 PING";
-        page.update(Msg::Console(ConsoleMsg::Ready(line.into())));
-        assert_eq!((page.run.selected, page.console.trouble), (Some(host), None));
+        page.update(Msg::Console(ConsoleMsg::Run(line.into())));
+        assert_eq!((page.run.selected, page.console.error), (Some(host), None));
         page.act(Action::Kill(host));
         page.update(Msg::Clock(ClockMsg::To(page.run.sim.end())));
-        page.stop_at(page.now().plus_ms(12_000));
+        page.pause_at(page.now().plus_ms(12_000));
         assert_eq!(page.run.scene.served, 16_384, "nobody took over");
         // The reader is warned about the addresses before anything is copied.
-        assert_eq!(page.update(Msg::SharePressed), []);
-        assert_eq!(page.notice, Some(Notice::TellsAddresses(ShareScope::Run)));
-        let Some(Cmd::CopyLink(link)) = page.update(Msg::Shared(ShareScope::Run)).pop() else {
+        assert_eq!(page.update(Msg::Share), []);
+        assert_eq!(page.notice, Some(Notice::RevealsAddresses(ShareScope::Run)));
+        let Some(Cmd::CopyLink(link)) = page.update(Msg::ShareConfirmed(ShareScope::Run)).pop()
+        else {
             panic!("no link")
         };
         let mut other = Page::new(Settings::default(), 1).unwrap();
-        other.update(Msg::Went(link));
+        other.update(Msg::UrlChanged(link));
         assert_eq!((other.run.picture.digest, other.notice), (page.run.picture.digest, None));
         // A restart keeps the pasted cluster and its text.
-        page.update(Msg::Restarted);
+        page.update(Msg::Restart);
         assert!(
             page.run.picture.is_up(host)
                 && page.run.picture.ids.contains_key(&NODES[..40].parse().unwrap())
         );
-        page.update(Msg::Form(FormMsg::Opened(FormKind::Own)));
+        page.update(Msg::Form(FormMsg::Open(FormKind::PastedCluster)));
         assert_eq!(page.run.form.unwrap().values[0], NODES);
     }
 
@@ -279,11 +281,14 @@ mod tests {
     fn a_large_cluster_fits_into_a_link() {
         const NODES: &str = include_str!("../../../core/tests/cluster-nodes/redis-7.0-thirty.txt");
         let mut page = Page::new(Settings::default(), 42).unwrap();
-        page.update(Msg::Went("#/lab".into()));
-        page.update(Msg::Form(FormMsg::Opened(FormKind::Own)));
-        page.update(Msg::Form(FormMsg::Filled(0, NODES.into())));
-        page.update(Msg::Form(FormMsg::Done));
+        page.update(Msg::UrlChanged("#/lab".into()));
+        page.update(Msg::Form(FormMsg::Open(FormKind::PastedCluster)));
+        page.update(Msg::Form(FormMsg::SetField(0, NODES.into())));
+        page.update(Msg::Form(FormMsg::Submit));
         page.act(Action::Kill(HostIdx(0)));
-        assert!(matches!(page.update(Msg::Shared(ShareScope::Run)).pop(), Some(Cmd::CopyLink(_))));
+        assert!(matches!(
+            page.update(Msg::ShareConfirmed(ShareScope::Run)).pop(),
+            Some(Cmd::CopyLink(_))
+        ));
     }
 }

@@ -41,7 +41,7 @@ fn pixels(n: f64) -> u32 {
 impl Canvas {
     fn stroke(&self, stroke: Stroke<'_>) {
         self.dash(stroke.dashes);
-        self.0.set_stroke_style_str(stroke.ink);
+        self.0.set_stroke_style_str(stroke.colour);
         self.0.set_line_width(stroke.width);
         self.0.set_global_alpha(stroke.alpha);
         self.0.stroke();
@@ -75,7 +75,7 @@ impl Pen for Canvas {
         match area {
             // An arc of a finite radius is always accepted.
             Area::Disc((x, y), r) => self.0.arc(x, y, r, 0.0, core::f64::consts::TAU).unwrap_or(()),
-            Area::Corners(corners) => {
+            Area::Polygon(corners) => {
                 for (x, y) in corners {
                     self.0.line_to(*x, *y);
                 }
@@ -90,7 +90,7 @@ impl Pen for Canvas {
     }
 
     fn centred_text(&mut self, (x, y): Point, text: &str, style: TextStyle<'_>) {
-        let TextStyle { ink, size, weight, around: outline } = style;
+        let TextStyle { colour: ink, size, weight, outline } = style;
         self.0.set_font(&format!("{weight} {size}px system-ui, sans-serif"));
         if let Some(outline) = outline {
             self.0.set_stroke_style_str(outline);

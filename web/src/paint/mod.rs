@@ -11,7 +11,7 @@ use crate::{
     scene::{
         NodeGlyph,
         message_animations::{Dot, DotKind, is_foreground, name},
-        pen::{Area, Pen, Point, Sketch, Stroke, TextStyle},
+        pen::{Area, Pen, Point, Stroke, SvgWriter, TextStyle},
         reader_client::Packet,
     },
 };
@@ -45,8 +45,8 @@ pub fn paint(canvas: &HtmlCanvasElement, dots: &[Dot], still: bool, page: &Page,
 }
 
 /// Draws the `dots` as SVG in the light theme, for export.
-pub fn sketch(dots: &[Dot], page: &Page) -> String {
-    let mut sketch = Sketch::default();
+pub fn to_svg(dots: &[Dot], page: &Page) -> String {
+    let mut sketch = SvgWriter::default();
     draw(&mut sketch, dots, true, page, &page.run, &LIGHT);
     sketch.svg
 }
@@ -55,26 +55,27 @@ fn draw(pen: &mut dyn Pen, dots: &[Dot], still: bool, page: &Page, run: &Run, co
     let settings = &page.settings;
     let is_annotated = still && matches!(page.route, Route::Lab { .. });
     // A paused message in a lesson is the subject of the text, so it is larger.
-    let size = if settings.on_wall() || (still && !is_annotated) { 9.0 } else { 5.0 };
-    let width = if settings.on_wall() { 3.0 } else { 1.75 };
+    let size = if settings.is_projected() || (still && !is_annotated) { 9.0 } else { 5.0 };
+    let width = if settings.is_projected() { 3.0 } else { 1.75 };
     // Heartbeats are labelled only if they are too few to overlap.
     let all_named = dots.len() <= 4;
     for dot in dots {
-        let stroke = Stroke::plain(colour(dot, colours), width);
-        if let Some(machines) = run.scene.apart.filter(|_| dot.ink == REPLICATION) {
+        let stroke = Stroke::solid(colour(dot, colours), width);
+        if let Some(machines) = run.scene.two_machines.filter(|_| dot.kind == REPLICATION) {
             let past = run.sim.history().until(run.sim.now());
-            let payload = dot.flight.and_then(|(from, to, at)| machines.load(past, (from, to), at));
+            let payload =
+                dot.flight.and_then(|(from, to, at)| machines.payload_label(past, (from, to), at));
             if let Some(payload) = payload {
                 draw_replication(pen, dot, &payload, page, run, colours);
             }
             continue;
         }
-        if let Some(left) = dot.dead {
+        if let Some(left) = dot.lost_opacity {
             draw_cross(pen, dot, size, Stroke { alpha: left.clamp(0.0, 1.0), ..stroke });
         } else if is_annotated {
             draw_arrow(pen, dot, stroke);
             draw_symbol(pen, dot, size, stroke, colours);
-            let DotKind::Message(kind) = dot.ink else { continue };
+            let DotKind::Message(kind) = dot.kind else { continue };
             if let Some(name) = name(kind).filter(|_| all_named || is_foreground(kind)) {
                 let name = if kind == FlightKind::Migration && is_atomic_migration(dot, run) {
                     "SYNCSLOTS"
@@ -83,7 +84,7 @@ fn draw(pen: &mut dyn Pen, dots: &[Dot], still: bool, page: &Page, run: &Run, co
                 };
                 let size = (size * 2.4).max(11.0);
                 let around = Some(colours.stage);
-                let style = TextStyle { ink: stroke.ink, size, weight: 600, around };
+                let style = TextStyle { colour: stroke.colour, size, weight: 600, outline: around };
                 pen.centred_text((dot.x, dot.y - size * 0.67 - 8.0), name, style);
             }
         } else if !(still && overlaps_node(dot, run)) {
@@ -91,7 +92,7 @@ fn draw(pen: &mut dyn Pen, dots: &[Dot], still: bool, page: &Page, run: &Run, co
             draw_symbol(pen, dot, size, stroke, colours);
         }
     }
-    if let Some(packet) = page.parcel() {
+    if let Some(packet) = page.client_packet() {
         draw_client_packet(pen, &packet, run, colours);
     }
 }
@@ -105,25 +106,25 @@ fn draw_replication(
     run: &Run,
     colours: &Colours,
 ) {
-    let size = (run.scene.frame.text * 0.9).max(14.0);
+    let size = (run.scene.frame.font_size * 0.9).max(14.0);
     let key = page.staging.key().filter(|_| !page.staging.sparse && payload != "✓");
     let text = key.map_or_else(|| payload.into(), |key| format!("{key} = {payload}"));
-    let ink = if dot.dead.is_some() { colours.crimson } else { colours.ink };
+    let ink = if dot.lost_opacity.is_some() { colours.crimson } else { colours.ink };
     draw_label(pen, (dot.x, dot.y), &text, (size, ink, colours.stage));
-    if dot.dead.is_some() {
+    if dot.lost_opacity.is_some() {
         let (x, y, r) = (dot.x, dot.y, size);
         let lines = [((x - r, y - r), (x + r, y + r)), ((x + r, y - r), (x - r, y + r))];
-        pen.lines(&lines, Stroke::plain(ink, size * 0.18));
+        pen.lines(&lines, Stroke::solid(ink, size * 0.18));
     }
 }
 
 /// Draws a command of the reader's client, or its reply.
 fn draw_client_packet(pen: &mut dyn Pen, packet: &Packet, run: &Run, colours: &Colours) {
-    let size = (run.scene.frame.text * 0.8).max(13.0);
+    let size = (run.scene.frame.font_size * 0.8).max(13.0);
     let (ink, background) =
-        if packet.back { (colours.stage, colours.ink) } else { (colours.ink, colours.stage) };
+        if packet.is_reply { (colours.stage, colours.ink) } else { (colours.ink, colours.stage) };
     if packet.text.is_empty() {
-        let edge = Some(Stroke::plain(colours.ink, 2.0));
+        let edge = Some(Stroke::solid(colours.ink, 2.0));
         return pen.area(Area::Disc(packet.at, size * 0.5), background, edge);
     }
     // Keep the label inside the stage.
@@ -152,11 +153,11 @@ fn draw_label(
         (x - half, y + half_height - cut),
         (x - half, y - half_height + cut),
     ];
-    pen.area(Area::Corners(&corners), background, Some(Stroke::plain(ink, 2.0)));
+    pen.area(Area::Polygon(&corners), background, Some(Stroke::solid(ink, 2.0)));
     pen.centred_text(
         (x, y + size * 0.05),
         text,
-        TextStyle { ink, size, weight: 600, around: None },
+        TextStyle { colour: ink, size, weight: 600, outline: None },
     );
 }
 
@@ -168,7 +169,8 @@ fn is_atomic_migration(dot: &Dot, run: &Run) -> bool {
 
 /// In a still picture, a message that overlaps a server looks like a glitch.
 fn overlaps_node(dot: &Dot, run: &Run) -> bool {
-    let covers = |n: &NodeGlyph| (dot.x - n.place.x).hypot(dot.y - n.place.y) < n.place.r + 6.0;
+    let covers =
+        |n: &NodeGlyph| (dot.x - n.position.x).hypot(dot.y - n.position.y) < n.position.r + 6.0;
     run.scene.nodes.iter().any(covers)
 }
 
@@ -180,8 +182,8 @@ fn draw_tail(pen: &mut dyn Pen, dot: &Dot, stroke: Stroke<'_>) {
 }
 
 fn colour(dot: &Dot, colours: &Colours) -> &'static str {
-    match dot.ink {
-        DotKind::Ask | DotKind::Ack => colours.faint,
+    match dot.kind {
+        DotKind::Request | DotKind::Ack => colours.faint,
         DotKind::Refusal | DotKind::Message(FlightKind::Fail) => colours.crimson,
         DotKind::Message(FlightKind::Replication) => colours.faint,
         DotKind::Message(_) => colours.ink,
@@ -190,25 +192,25 @@ fn colour(dot: &Dot, colours: &Colours) -> &'static str {
 
 /// Draws the symbol for the message's type.
 fn draw_symbol(pen: &mut dyn Pen, dot: &Dot, size: f64, edge: Stroke<'_>, colours: &Colours) {
-    let (x, y, ink, background) = (dot.x, dot.y, edge.ink, colours.stage);
+    let (x, y, ink, background) = (dot.x, dot.y, edge.colour, colours.stage);
     let disc = |r: f64| Area::Disc((x, y), size * r);
     let square = |half: f64| {
         let half = size * half;
         [(x - half, y - half), (x + half, y - half), (x + half, y + half), (x - half, y + half)]
     };
     let mut fill = |area: Area<'_>| pen.area(area, ink, None);
-    let DotKind::Message(kind) = dot.ink else { return fill(disc(0.55)) };
+    let DotKind::Message(kind) = dot.kind else { return fill(disc(0.55)) };
     match kind {
         FlightKind::Ping => fill(disc(0.9)),
-        FlightKind::Replication => fill(Area::Corners(&square(0.4))),
-        FlightKind::Migration => fill(Area::Corners(&square(0.9))),
+        FlightKind::Replication => fill(Area::Polygon(&square(0.4))),
+        FlightKind::Migration => fill(Area::Polygon(&square(0.9))),
         FlightKind::Fail => {
             let r = size * 1.6;
-            fill(Area::Corners(&[(x, y - r), (x + r, y), (x, y + r), (x - r, y)]));
+            fill(Area::Polygon(&[(x, y - r), (x + r, y), (x, y + r), (x - r, y)]));
         }
         FlightKind::Update => {
             let r = size * 1.6;
-            fill(Area::Corners(&[(x, y - r), (x + r, y + r * 0.8), (x - r, y + r * 0.8)]));
+            fill(Area::Polygon(&[(x, y - r), (x + r, y + r * 0.8), (x - r, y + r * 0.8)]));
         }
         FlightKind::Pong => pen.area(disc(0.9), background, Some(edge)),
         FlightKind::Meet => {
@@ -220,15 +222,15 @@ fn draw_symbol(pen: &mut dyn Pen, dot: &Dot, size: f64, edge: Stroke<'_>, colour
             pen.area(disc(0.5), ink, None);
         }
         FlightKind::AuthRequest => {
-            pen.area(Area::Corners(&square(1.55)), background, Some(edge));
+            pen.area(Area::Polygon(&square(1.55)), background, Some(edge));
             draw_glyph(pen, (x, y), "?", size * 1.2, ink);
         }
         FlightKind::AuthAck => {
-            fill(Area::Corners(&square(1.55)));
+            fill(Area::Polygon(&square(1.55)));
             draw_glyph(pen, (x, y), "✓", size * 1.2, background);
         }
         FlightKind::MfStart | FlightKind::Module => {
-            pen.area(Area::Corners(&square(1.3)), background, Some(edge));
+            pen.area(Area::Polygon(&square(1.3)), background, Some(edge));
             draw_glyph(pen, (x, y), "⧗", size, ink);
         }
     }
@@ -238,7 +240,7 @@ fn draw_glyph(pen: &mut dyn Pen, (x, y): Point, text: &str, size: f64, ink: &str
     pen.centred_text(
         (x, y + 0.5),
         text,
-        TextStyle { ink, size: size * 2.0, weight: 700, around: None },
+        TextStyle { colour: ink, size: size * 2.0, weight: 700, outline: None },
     );
 }
 
@@ -255,7 +257,7 @@ fn draw_arrow(pen: &mut dyn Pen, dot: &Dot, stroke: Stroke<'_>) {
         let (x, y) = (8.0 * (angle + turn).cos(), 8.0 * (angle + turn).sin());
         (dot.to, (dot.to.0 + x, dot.to.1 + y))
     };
-    let dashes = (dot.ink != DotKind::Message(FlightKind::Fail)).then_some((2.0, 4.0));
+    let dashes = (dot.kind != DotKind::Message(FlightKind::Fail)).then_some((2.0, 4.0));
     let stroke = Stroke { dashes, alpha: 0.55, ..stroke };
     pen.lines(&[(dot.from, dot.to), head(2.7), head(-2.7)], stroke);
 }

@@ -12,7 +12,7 @@ use wasm_bindgen::JsValue;
 use crate::source::report::{ClusterEvent, NodeReport, Report};
 
 /// Waits for a report that is newer than `since`; `None` if the server has no reports.
-pub async fn attached(since: u64) -> Option<Report> {
+pub async fn poll_live_cluster(since: u64) -> Option<Report> {
     let response = Request::get(&format!("attach.json?since={since}")).send().await.ok()?;
     let text = response.text().await.ok().filter(|_| response.ok())?;
     // Some web servers answer every address with a page.

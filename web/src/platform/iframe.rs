@@ -78,7 +78,7 @@ pub fn decode_message<T: DeserializeOwned>(event: &Event) -> Option<T> {
 /// Opens a URL fragment in place of the current history entry.
 pub fn redirect(fragment: &str) {
     if let Some(window) = super::window() {
-        window.location().replace(&super::address_with(fragment)).ok();
+        window.location().replace(&super::url_with_fragment(fragment)).ok();
     }
 }
 

@@ -18,7 +18,7 @@ thread_local! {
 }
 
 /// Inserts a break opportunity between words. A browser without a segmenter gets none.
-pub fn phrased(text: &str) -> String {
+pub fn insert_word_breaks(text: &str) -> String {
     let split_words = SEGMENTER.with(|segmenter| split_words(segmenter.as_ref()?, text));
     join_phrases(&split_words.unwrap_or_else(|| text.to_owned()))
 }

@@ -11,10 +11,10 @@ mod text_input;
 mod user_file;
 mod worker;
 
-pub use attached::attached;
+pub use attached::poll_live_cluster;
 pub use frame::every_frame;
-pub use line_breaks::phrased;
-pub use panic::show_panics;
+pub use line_breaks::insert_word_breaks;
+pub use panic::install_panic_hook;
 pub use svg_export::stage_svg;
 pub use text_input::TextInput;
 pub use user_file::UserFile;
@@ -52,7 +52,7 @@ pub fn now_ms() -> f64 {
 }
 
 /// Formats a Unix time as local time: `14:03:07`.
-pub fn time_of(unix_ms: u64) -> String {
+pub fn format_local_time(unix_ms: u64) -> String {
     // Exact for more than a hundred thousand years.
     #[expect(clippy::cast_precision_loss, reason = "a time in milliseconds")]
     let date = js_sys::Date::new(&JsValue::from_f64(unix_ms as f64));
@@ -66,7 +66,7 @@ pub fn languages() -> Vec<String> {
 }
 
 /// Whether a media query matches.
-pub fn media(query: &str) -> bool {
+pub fn matches_media(query: &str) -> bool {
     let list = window().and_then(|w| w.match_media(query).ok().flatten());
     list.is_some_and(|l| l.matches())
 }
@@ -82,7 +82,7 @@ pub fn query() -> String {
 }
 
 /// Navigates to a fragment, with a new history entry.
-pub fn go_to(fragment: &str) {
+pub fn navigate(fragment: &str) {
     if let Some(window) = window() {
         let location = window.location();
         // The URL of a situation redirects to the Lab. In the history, it would trap the Back
@@ -96,19 +96,19 @@ pub fn go_to(fragment: &str) {
 }
 
 /// The current URL with another fragment.
-pub fn address_with(fragment: &str) -> String {
+pub fn url_with_fragment(fragment: &str) -> String {
     let href = window().and_then(|w| w.location().href().ok()).unwrap_or_default();
     format!("{}{fragment}", href.split('#').next().unwrap_or(""))
 }
 
 /// The current URL with another query and fragment.
-pub fn address_of(end: &str) -> String {
+pub fn url_with_suffix(end: &str) -> String {
     let href = window().and_then(|w| w.location().href().ok()).unwrap_or_default();
     format!("{}{end}", href.split(['?', '#']).next().unwrap_or(""))
 }
 
 /// Opens a URL in a new window.
-pub fn open(address: &str) {
+pub fn open_window(address: &str) {
     if let Some(window) = window() {
         // If an embedding page forbids pop-ups, the browser reports that itself.
         drop(window.open_with_url_and_target(address, "_blank"));
@@ -147,7 +147,7 @@ pub fn on_resize(callback: impl Fn(bool) + 'static) {
 
 /// Whether the window is below the style sheets' breakpoint for phones.
 pub fn is_narrow() -> bool {
-    media("(max-width: 1023px)")
+    matches_media("(max-width: 1023px)")
 }
 
 /// The storage for a key. In a class, lesson progress is per tab: otherwise a teacher who opens the
@@ -159,12 +159,12 @@ fn storage(key: &str) -> Option<Storage> {
 }
 
 /// Reads a stored value.
-pub fn remembered(key: &str) -> Option<String> {
+pub fn load(key: &str) -> Option<String> {
     storage(key)?.get_item(&format!("slotscope-{key}")).ok()?
 }
 
 /// Stores a value. Returns false if the browser refuses, where `gloo-storage` would panic.
-pub fn remember(key: &str, value: &str) -> bool {
+pub fn store(key: &str, value: &str) -> bool {
     storage(key).is_some_and(|storage| storage.set_item(&format!("slotscope-{key}"), value).is_ok())
 }
 
@@ -185,7 +185,7 @@ pub fn copy(text: &str, on_denied: impl FnOnce() + 'static) {
 }
 
 /// Offers bytes as a download.
-pub fn save(name: &str, bytes: &[u8]) {
+pub fn download(name: &str, bytes: &[u8]) {
     let parts = js_sys::Array::of1(&js_sys::Uint8Array::from(bytes));
     let element = document().and_then(|d| d.create_element("a").ok());
     let link = element.and_then(|e| e.dyn_into::<HtmlElement>().ok());
@@ -216,7 +216,7 @@ pub fn read_file(event: &yew::Event, callback: impl FnOnce(String) + 'static) {
 }
 
 /// The URL of a file of this build. Each build has its own folder.
-pub fn file(path: &str) -> String {
+pub fn asset_url(path: &str) -> String {
     let folder = root().and_then(|root| root.get_attribute("data-files")).unwrap_or_default();
     format!("{folder}{path}")
 }
@@ -236,7 +236,7 @@ pub enum FetchError {
 
 /// Fetches a file of this build.
 pub async fn fetch(path: &str) -> Result<Vec<u8>, FetchError> {
-    let response = Request::get(&file(path)).send().await?;
+    let response = Request::get(&asset_url(path)).send().await?;
     if !response.ok() {
         return Err(FetchError::Status { path: path.into(), status: response.status() });
     }
@@ -244,7 +244,7 @@ pub async fn fetch(path: &str) -> Result<Vec<u8>, FetchError> {
 }
 
 /// A seed for a run.
-pub fn seed() -> u64 {
+pub fn random_seed() -> u64 {
     // Small enough to be read aloud in a class.
     #[expect(
         clippy::cast_possible_truncation,
@@ -256,7 +256,13 @@ pub fn seed() -> u64 {
 }
 
 /// Sets the title, and the root attributes that style sheets and assistive technology read.
-pub fn dress(lang: &str, theme: &str, profile: &str, reduced_motion: bool, title: &str) {
+pub fn set_document_attributes(
+    lang: &str,
+    theme: &str,
+    profile: &str,
+    reduced_motion: bool,
+    title: &str,
+) {
     let Some(document) = document() else { return };
     document.set_title(title);
     let Some(html) = document.document_element() else { return };
@@ -347,7 +353,7 @@ pub fn select_all(event: &yew::FocusEvent) {
 }
 
 /// Whether a key belongs to the element it was pressed in rather than to the page.
-pub fn key_is_taken(event: &KeyboardEvent) -> bool {
+pub fn is_key_for_target(event: &KeyboardEvent) -> bool {
     // The browser closes an open menu by itself.
     let open = document().and_then(|d| d.query_selector(":popover-open").ok()?);
     if event.key() == "Escape" && open.is_some() {

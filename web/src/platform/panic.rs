@@ -9,7 +9,7 @@ use slotscope_tutorial::{
 static MESSAGES: Catalog = Catalog::new(&LOCALES, "page-failure");
 
 /// Installs the panic hook. The module stops after a panic, but the page stays readable.
-pub fn show_panics() {
+pub fn install_panic_hook() {
     std::panic::set_hook(Box::new(|info| {
         let details = info.to_string();
         web_sys::console::error_1(&details.as_str().into());

@@ -6,7 +6,7 @@
 use wasm_bindgen::JsCast;
 use web_sys::{CssStyleDeclaration, Element, Node};
 
-use crate::scene::pen::{escaped, plain_colour};
+use crate::scene::pen::{escape_xml, plain_colour};
 
 /// Attributes that are copied unchanged. None of them refers to anything outside the file.
 const GEOMETRY_ATTRIBUTES: [&str; 16] = [
@@ -90,7 +90,7 @@ fn write_element(
         name == "text" && own("paint-order").starts_with("stroke") && own("stroke") != "none";
     let (mut attributes, mut outline) = (String::new(), String::new());
     let add = |out: &mut String, name: &str, value: &str| {
-        out.push_str(&format!(" {name}=\"{}\"", escaped(value)));
+        out.push_str(&format!(" {name}=\"{}\"", escape_xml(value)));
     };
     for name in GEOMETRY_ATTRIBUTES {
         if let Some(value) = element.get_attribute(name) {
@@ -122,7 +122,7 @@ fn write_element(
         match node.dyn_ref::<Element>() {
             Some(element) => write_element(&mut children, element, Some(&style), ""),
             None if node.node_type() == Node::TEXT_NODE => {
-                children.push_str(&escaped(&node.text_content().unwrap_or_default()));
+                children.push_str(&escape_xml(&node.text_content().unwrap_or_default()));
             }
             None => {}
         }

@@ -13,7 +13,7 @@ pub struct UserFile(pub(super) File);
 
 impl UserFile {
     /// Wraps a text in a file without a name.
-    pub fn text(text: &str) -> Option<Self> {
+    pub fn from_text(text: &str) -> Option<Self> {
         Self::from_js_string(&text.into())
     }
 
@@ -28,13 +28,13 @@ impl UserFile {
     }
 
     /// Whether both handles refer to the same file.
-    pub fn is(&self, other: &Self) -> bool {
+    pub fn is_same_file(&self, other: &Self) -> bool {
         let identity = |Self(file): &Self| (file.name(), file.size(), file.last_modified());
         identity(self) == identity(other)
     }
 
     /// The files of a file input. The input is reset, so that the same file can be chosen again.
-    pub fn chosen(event: &yew::Event) -> Vec<Self> {
+    pub fn from_input(event: &yew::Event) -> Vec<Self> {
         let Some(field) = event.target().and_then(|t| t.dyn_into::<HtmlInputElement>().ok()) else {
             return Vec::new();
         };
@@ -44,7 +44,7 @@ impl UserFile {
     }
 
     /// The dropped files. This prevents the browser from opening them.
-    pub fn dropped(event: &DragEvent) -> Vec<Self> {
+    pub fn from_drop(event: &DragEvent) -> Vec<Self> {
         let files = Self::from_list(event.data_transfer().and_then(|data| data.files()));
         if !files.is_empty() {
             event.prevent_default();
@@ -54,7 +54,7 @@ impl UserFile {
 
     /// The pasted files, or the pasted text if it is longer than `max_chars`. These do not reach
     /// the field.
-    pub fn pasted(event: &yew::Event, max_chars: usize) -> Vec<Self> {
+    pub fn from_paste(event: &yew::Event, max_chars: usize) -> Vec<Self> {
         let Some(data) = event.unchecked_ref::<ClipboardEvent>().clipboard_data() else {
             return Vec::new();
         };

@@ -94,7 +94,7 @@ struct Shared {
 
 impl Connection {
     fn open() -> Result<Self, JsValue> {
-        let worker = web_sys::Worker::new(&super::file("job-worker.js"))?;
+        let worker = web_sys::Worker::new(&super::asset_url("job-worker.js"))?;
         worker.post_message(&wasm_bindgen::module())?;
         let shared =
             Rc::new(Shared { worker, pending: RefCell::default(), has_failed: Cell::new(false) });

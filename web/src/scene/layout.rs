@@ -22,18 +22,18 @@ pub struct Frame {
     /// The slot bar: left, top, width, height.
     pub ruler: (f64, f64, f64, f64),
     /// The y coordinate of the applications' centres, and their maximum width.
-    pub foot: (f64, f64),
+    pub app_row: (f64, f64),
     /// The font size of the port labels.
-    pub text: f64,
+    pub font_size: f64,
     /// The lower limit for servers.
     pub floor: f64,
     /// The minimum number of positions for masters, so that the layout does not shift while a
     /// cluster is being built.
-    pub seats: u8,
+    pub min_sectors: u8,
 }
 
 /// A desktop window.
-pub const DESK: Frame = Frame {
+pub const DESKTOP: Frame = Frame {
     size: (880.0, 828.0),
     centre: (452.0, 424.0),
     inner: 158.0,
@@ -41,14 +41,14 @@ pub const DESK: Frame = Frame {
     master: 50.0,
     replica: 43.0,
     ruler: (40.0, 28.0, 800.0, 26.0),
-    foot: (792.0, 440.0),
-    text: 20.0,
+    app_row: (792.0, 440.0),
+    font_size: 20.0,
     floor: 740.0,
-    seats: DEFAULT_SECTORS,
+    min_sectors: DEFAULT_SECTORS,
 };
 
 /// The lab in a desktop window, with the timeline below the applications.
-pub const LAB: Frame = Frame { foot: (736.0, 296.0), floor: 702.0, ..DESK };
+pub const LAB: Frame = Frame { app_row: (736.0, 296.0), floor: 702.0, ..DESKTOP };
 
 /// A phone.
 pub const PHONE: Frame = Frame {
@@ -59,17 +59,18 @@ pub const PHONE: Frame = Frame {
     master: 28.0,
     replica: 27.0,
     ruler: (20.0, 4.0, 350.0, 20.0),
-    foot: (408.0, 340.0),
-    text: 16.0,
+    app_row: (408.0, 340.0),
+    font_size: 16.0,
     floor: 384.0,
-    seats: DEFAULT_SECTORS,
+    min_sectors: DEFAULT_SECTORS,
 };
 
 /// The lab on a phone.
 pub const LAB_PHONE: Frame = Frame { floor: 378.0, ..PHONE };
 
 /// A phone as long as there are slots and no servers.
-pub const FLAT: Frame = Frame { size: (390.0, 180.0), foot: (150.0, 340.0), ..PHONE };
+pub const PHONE_SLOTS_ONLY: Frame =
+    Frame { size: (390.0, 180.0), app_row: (150.0, 340.0), ..PHONE };
 
 /// A classroom projector, legible from the last row.
 pub const PROJECTOR: Frame = Frame {
@@ -80,14 +81,14 @@ pub const PROJECTOR: Frame = Frame {
     master: 64.0,
     replica: 54.0,
     ruler: (20.0, 8.0, 720.0, 34.0),
-    foot: (726.0, 560.0),
-    text: 34.0,
+    app_row: (726.0, 560.0),
+    font_size: 34.0,
     floor: 684.0,
-    seats: DEFAULT_SECTORS,
+    min_sectors: DEFAULT_SECTORS,
 };
 
 /// The lab on a projector, where applications show their error counts.
-pub const LAB_WALL: Frame = Frame { foot: (704.0, 440.0), floor: 670.0, ..PROJECTOR };
+pub const LAB_PROJECTOR: Frame = Frame { app_row: (704.0, 440.0), floor: 670.0, ..PROJECTOR };
 
 impl Frame {
     /// With many shards, shrinks and raises the circles to leave room for the applications.
@@ -146,37 +147,37 @@ const DEFAULT_SECTORS: u8 = 3;
 
 /// Whether a glyph is too small for its label.
 #[must_use]
-pub fn is_nameless(position: &Position) -> bool {
+pub fn is_too_small_for_label(position: &Position) -> bool {
     position.r < 16.0
 }
 
 /// Whether this many servers need small glyphs.
 #[must_use]
-pub const fn is_crowd(count: usize) -> bool {
+pub const fn is_crowded(count: usize) -> bool {
     count > 12
 }
 
 /// The positions of all hosts, given the shard and circle of each.
 #[must_use]
-pub fn places(frame: &Frame, nodes: &[(Option<u8>, Circle)]) -> Vec<Position> {
+pub fn positions(frame: &Frame, nodes: &[(Option<u8>, Circle)]) -> Vec<Position> {
     let shards = nodes.iter().filter_map(|n| n.0).max().map_or(0, |last| last + 1);
     if shards == 0 {
         return unassigned_positions(frame, nodes);
     }
-    let wanted = shards.max(frame.seats);
+    let wanted = shards.max(frame.min_sectors);
     // An odd number of sectors keeps six o'clock free, between the masters and the applications.
     let (frame, total) = (&frame.with_room_for(wanted), wanted | 1);
     let sector = std::f64::consts::TAU / f64::from(total);
-    let scale = if is_crowd(nodes.len()) { 0.62 } else { 1.0 };
+    let scale = if is_crowded(nodes.len()) { 0.62 } else { 1.0 };
     let inner = match shards {
-        _ if !is_crowd(nodes.len()) => frame.inner,
+        _ if !is_crowded(nodes.len()) => frame.inner,
         ..=15 => frame.inner * 1.24,
         _ => frame.outer * 0.75,
     };
     // A node without a shard also gets a sector, a free one if possible, so that it stays in place
     // while others join shards.
     let alone = nodes.iter().filter(|(shard, _)| shard.is_none()).count();
-    let has_room = usize::from(shards) + alone <= usize::from(frame.seats);
+    let has_room = usize::from(shards) + alone <= usize::from(frame.min_sectors);
     let mut free = shards..;
     let seats = (0..).zip(nodes).map(|(n, (shard, circle))| {
         let turn = || u8::try_from(n % u32::from(total)).unwrap_or(0);
@@ -243,7 +244,7 @@ fn unassigned_positions(frame: &Frame, nodes: &[(Option<u8>, Circle)]) -> Vec<Po
     let alternates = alternates(count);
     // Four nodes form a square instead of a diamond, which keeps their labels apart.
     let turn = if count == 4 { -0.5 } else { 0.0 };
-    let scale = if is_crowd(count) { 0.62 } else { 1.0 };
+    let scale = if is_crowded(count) { 0.62 } else { 1.0 };
     (0..count)
         .map(|n| {
             let seat = match alternates {
@@ -272,9 +273,9 @@ const APP_GAP: f64 = 12.0;
 
 /// The centre and width of application `n` out of `count`.
 #[must_use]
-pub fn program(frame: &Frame, n: usize, count: usize) -> (f64, f64) {
+pub fn app_position(frame: &Frame, n: usize, count: usize) -> (f64, f64) {
     let count = as_f64(count.max(1));
-    let width = frame.foot.1.min((frame.ruler.2 - APP_GAP * (count - 1.0)) / count);
+    let width = frame.app_row.1.min((frame.ruler.2 - APP_GAP * (count - 1.0)) / count);
     (frame.centre.0 + (as_f64(n) - (count - 1.0) / 2.0) * (width + APP_GAP), width)
 }
 
@@ -301,14 +302,14 @@ mod tests {
     /// No glyph touches another, on any stage, in a cluster of up to 200 servers.
     #[test]
     fn glyphs_do_not_touch() {
-        for (frame, most) in [(&DESK, 50_u8), (&LAB, 50), (&PHONE, 4), (&PROJECTOR, 4)] {
+        for (frame, most) in [(&DESKTOP, 50_u8), (&LAB, 50), (&PHONE, 4), (&PROJECTOR, 4)] {
             for shards in 1..=most {
                 for replicas in 1..=if most > 4 { 3 } else { 2 } {
                     let mut nodes: Vec<_> = (0..shards).map(|s| (Some(s), Circle::Inner)).collect();
                     for _ in 0..replicas {
                         nodes.extend((0..shards).map(|s| (Some(s), Circle::Outer)));
                     }
-                    let gap = closest(&places(frame, &nodes));
+                    let gap = closest(&positions(frame, &nodes));
                     assert!(gap > 1.0, "{shards} shards, {replicas} replicas: {gap:.1}");
                 }
             }
@@ -317,9 +318,9 @@ mod tests {
 
     #[test]
     fn unassigned_nodes_are_apart_and_inside_the_drawing() {
-        for frame in [&DESK, &PHONE, &PROJECTOR] {
+        for frame in [&DESKTOP, &PHONE, &PROJECTOR] {
             for count in 2..=8 {
-                let positions = places(frame, &vec![(None, Circle::Outer); count]);
+                let positions = positions(frame, &vec![(None, Circle::Outer); count]);
                 assert!(closest(&positions) > 10.0, "{count}");
                 let inside = |p: &Position| p.x > p.r && p.x + p.r < frame.size.0;
                 assert!(positions.iter().all(inside), "{count}");
@@ -329,20 +330,24 @@ mod tests {
 
     #[test]
     fn shard_a_is_at_twelve_o_clock_with_its_replica_behind_it() {
-        let positions = places(&DESK, &[(Some(0), Circle::Inner), (Some(0), Circle::Outer)]);
-        assert!((positions[0].x - DESK.centre.0).abs() < 0.001 && positions[0].y < DESK.centre.1);
-        assert!((positions[1].x - DESK.centre.0).abs() < 0.001 && positions[1].y < positions[0].y);
+        let positions = positions(&DESKTOP, &[(Some(0), Circle::Inner), (Some(0), Circle::Outer)]);
+        assert!(
+            (positions[0].x - DESKTOP.centre.0).abs() < 0.001 && positions[0].y < DESKTOP.centre.1
+        );
+        assert!(
+            (positions[1].x - DESKTOP.centre.0).abs() < 0.001 && positions[1].y < positions[0].y
+        );
     }
 
     /// A reader who assigns slots to a server is watching that server.
     #[test]
     fn assigning_slots_moves_no_other_node() {
-        for frame in [&DESK, &PHONE, &PROJECTOR] {
+        for frame in [&DESKTOP, &PHONE, &PROJECTOR] {
             let mut nodes = vec![(None, Circle::Outer); 6];
-            let before = places(frame, &nodes);
+            let before = positions(frame, &nodes);
             for owner in 0..3_u8 {
                 nodes[usize::from(owner)] = (Some(owner), Circle::Inner);
-                let after = places(frame, &nodes);
+                let after = positions(frame, &nodes);
                 assert_eq!(after[3..], before[3..]);
                 assert_eq!(after[usize::from(owner) + 1..], before[usize::from(owner) + 1..]);
             }
@@ -359,22 +364,22 @@ mod tests {
             (Some(2), Circle::Outer),
             (Some(2), Circle::Outer),
         ];
-        let positions = places(&DESK, &nodes);
+        let positions = positions(&DESKTOP, &nodes);
         assert!(positions[3].y < positions[4].y, "{positions:?}");
     }
 
     /// A server that joins and gets slots does not move the others.
     #[test]
     fn a_fourth_master_takes_the_reserved_sector() {
-        for frame in [&DESK, &PHONE, &PROJECTOR] {
-            let frame = &Frame { seats: 4, ..*frame };
+        for frame in [&DESKTOP, &PHONE, &PROJECTOR] {
+            let frame = &Frame { min_sectors: 4, ..*frame };
             let mut nodes: Vec<_> = (0..3).map(|s| (Some(s), Circle::Inner)).collect();
             nodes.extend((0..3).map(|s| (Some(s), Circle::Outer)));
-            let six = places(frame, &nodes);
+            let six = positions(frame, &nodes);
             nodes.push((None, Circle::Outer));
-            let joined = places(frame, &nodes);
+            let joined = positions(frame, &nodes);
             nodes[6] = (Some(3), Circle::Inner);
-            let owns = places(frame, &nodes);
+            let owns = positions(frame, &nodes);
             assert_eq!(six[..], joined[..6]);
             assert_eq!(six[..], owns[..6]);
             let angle = |positions: &[Position]| (positions[6].angle * 1000.0).round();

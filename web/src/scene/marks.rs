@@ -35,7 +35,7 @@ impl Halo {
 
 /// One voter's box on the ballot ring.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Answer {
+pub enum VoteState {
     /// No answer so far.
     Open,
     /// It cannot answer: its process is down or stopped.
@@ -54,7 +54,7 @@ pub struct Ballot {
     /// The epoch of the election.
     pub epoch: u64,
     /// One box for each voter at the time.
-    pub boxes: Vec<(HostIdx, Answer)>,
+    pub boxes: Vec<(HostIdx, VoteState)>,
     /// The number of votes that are needed to win.
     pub needed: usize,
     /// Whether the candidate has won.
@@ -67,13 +67,13 @@ impl Ballot {
     /// Votes counted by the candidate.
     #[must_use]
     pub fn votes(&self) -> usize {
-        self.boxes.iter().filter(|b| b.1 == Answer::Counted).count()
+        self.boxes.iter().filter(|b| b.1 == VoteState::Counted).count()
     }
 }
 
 /// The delay before a replica requests votes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Wait {
+pub struct ElectionWait {
     /// The fixed part, which lets the FAIL message spread.
     pub fixed_ms: u64,
     /// The random part, which keeps replicas from asking at the same time.
@@ -127,7 +127,7 @@ pub(super) fn halo(
     shown.then_some(Halo { segments, needed: electorate.majority, closed })
 }
 
-pub(super) fn wait(picture: &Picture, view: &Snapshot) -> Option<Wait> {
+pub(super) fn wait(picture: &Picture, view: &Snapshot) -> Option<ElectionWait> {
     let election = view.election.as_ref()?;
     let left_ms = election.asks_at.ms_since(picture.now);
     let asked = election.epoch.is_some();
@@ -135,7 +135,7 @@ pub(super) fn wait(picture: &Picture, view: &Snapshot) -> Option<Wait> {
         return None;
     }
     let total_ms = election.asks_at.ms_since(election.scheduled_at).max(1);
-    Some(Wait {
+    Some(ElectionWait {
         fixed_ms: election.delay.fixed_ms,
         random_ms: election.delay.random_ms,
         rank: election.delay.rank,
@@ -159,7 +159,7 @@ pub(super) fn ballot(
     let What::Decided(Reason::VotesAsked { epoch, master }) = &past[asked].what else {
         return None;
     };
-    let mut boxes: Vec<(HostIdx, Answer)> = electorate
+    let mut boxes: Vec<(HostIdx, VoteState)> = electorate
         .voters
         .iter()
         .copied()
@@ -168,11 +168,11 @@ pub(super) fn ballot(
         .map(|v| {
             let host = picture.hosts.get(usize::from(v.0));
             let mute = host.is_none_or(|h| !h.up || h.frozen);
-            (v, if mute { Answer::Silent } else { Answer::Open })
+            (v, if mute { VoteState::Silent } else { VoteState::Open })
         })
         .collect();
     let mut won: Option<Instant> = None;
-    let mut mark = |voter: Option<HostIdx>, mark: Answer| {
+    let mut mark = |voter: Option<HostIdx>, mark: VoteState| {
         if let Some(place) = boxes.iter_mut().find(|b| Some(b.0) == voter) {
             place.1 = mark;
         }
@@ -187,11 +187,11 @@ pub(super) fn ballot(
         if let Reason::Vote(vote) = reason {
             let about = picture.ids.get(&vote.candidate) == Some(&host);
             if about && vote.request_epoch == *epoch {
-                mark(record.host, vote.refused.map_or(Answer::Given, Answer::Refused));
+                mark(record.host, vote.refused.map_or(VoteState::Given, VoteState::Refused));
             }
         } else if let Reason::VoteCounted { from, epoch: of, .. } = reason {
             if mine && of == epoch {
-                mark(picture.ids.get(from).copied(), Answer::Counted);
+                mark(picture.ids.get(from).copied(), VoteState::Counted);
             }
         } else if let Reason::Elected { epoch: of, .. } = reason
             && mine

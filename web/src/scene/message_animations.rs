@@ -65,7 +65,7 @@ pub const fn name(kind: FlightKind) -> Option<&'static str> {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum DotKind {
     /// An application's command on its way to a node.
-    Ask,
+    Request,
     /// A successful reply.
     Ack,
     /// An error reply or a timeout.
@@ -85,7 +85,7 @@ pub enum End {
 
 #[derive(Clone, Copy, Debug)]
 struct Animation {
-    ink: DotKind,
+    kind: DotKind,
     from: End,
     to: End,
     start_ms: f64,
@@ -101,7 +101,7 @@ struct Animation {
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Dot {
     /// The kind of message.
-    pub ink: DotKind,
+    pub kind: DotKind,
     /// The x coordinate.
     pub x: f64,
     /// The y coordinate.
@@ -111,7 +111,7 @@ pub struct Dot {
     /// The end of its path.
     pub to: (f64, f64),
     /// If it was lost here, the opacity of its marker, which fades from 1 to 0.
-    pub dead: Option<f64>,
+    pub lost_opacity: Option<f64>,
     /// For a message between servers, the sender, the receiver and the send time.
     pub flight: Option<(HostIdx, HostIdx, Instant)>,
 }
@@ -136,19 +136,19 @@ impl MessageAnimations {
     }
 
     /// Delays all animations by the screen time for which the world was paused.
-    pub fn hold(&mut self, ms: f64) {
+    pub fn delay(&mut self, ms: f64) {
         self.animations.iter_mut().for_each(|animation| animation.start_ms += ms);
     }
 
     /// Animates the messages that were sent since the last frame, or were in flight when playback
     /// began. `speed` is world time per screen time.
-    pub fn take_off(&mut self, hops: &[Hop], now: Instant, screen_ms: f64, speed: f64) {
+    pub fn add_messages(&mut self, hops: &[Hop], now: Instant, screen_ms: f64, speed: f64) {
         while self.recent_heartbeats.front().is_some_and(|t| *t < screen_ms - 1000.0) {
             self.recent_heartbeats.pop_front();
         }
         for hop in hops {
             let heartbeat = matches!(hop.kind, FlightKind::Ping | FlightKind::Pong);
-            let carrying = hop.end.is_some_and(|(.., how)| how != HopEnd::Plain);
+            let carrying = hop.end.is_some_and(|(.., how)| how != HopEnd::Delivered);
             if heartbeat {
                 self.recent_heartbeats.push_back(screen_ms);
                 self.heartbeat_count += 1;
@@ -169,7 +169,7 @@ impl MessageAnimations {
             let progress =
                 if elapsed < real { micros_to_ms(elapsed) / micros_to_ms(real) } else { 0.0 };
             self.add(Animation {
-                ink: DotKind::Message(hop.kind),
+                kind: DotKind::Message(hop.kind),
                 from: End::Node(hop.from),
                 to: End::Node(hop.to),
                 start_ms: screen_ms - duration_ms * progress,
@@ -182,7 +182,7 @@ impl MessageAnimations {
     }
 
     /// Animates an attempt to connect to a closed port, unless one is still running.
-    pub fn knock(&mut self, from: HostIdx, to: HostIdx, screen_ms: f64) {
+    pub fn add_refused_connection(&mut self, from: HostIdx, to: HostIdx, screen_ms: f64) {
         let (from, to) = (End::Node(from), End::Node(to));
         let is_same = |animation: &Animation| {
             animation.is_refused && (animation.from, animation.to) == (from, to)
@@ -197,7 +197,7 @@ impl MessageAnimations {
         let kind = DotKind::Message(FlightKind::Meet);
         let (start_ms, duration_ms) = (screen_ms, RETRY_MS * 0.8);
         self.add(Animation {
-            ink: kind,
+            kind,
             from,
             to,
             start_ms,
@@ -209,7 +209,7 @@ impl MessageAnimations {
     }
 
     /// Animates the commands that applications sent since the last frame.
-    pub fn take_off_clients(&mut self, records: &[Record], screen_ms: f64, fast: bool) {
+    pub fn add_requests(&mut self, records: &[Record], screen_ms: f64, fast: bool) {
         if fast {
             return;
         }
@@ -217,8 +217,8 @@ impl MessageAnimations {
             let What::Client { event, client } = &record.what else { continue };
             let app = End::App(*client);
             let (kind, from, to) = match event {
-                ClientEvent::Sent { to, .. } => (DotKind::Ask, app, End::Node(*to)),
-                ClientEvent::Moved { to, .. } => (DotKind::Ask, app, End::Node(*to)),
+                ClientEvent::Sent { to, .. } => (DotKind::Request, app, End::Node(*to)),
+                ClientEvent::Moved { to, .. } => (DotKind::Request, app, End::Node(*to)),
                 ClientEvent::Acked { .. }
                 | ClientEvent::Copied { .. }
                 | ClientEvent::Error { .. }
@@ -229,7 +229,7 @@ impl MessageAnimations {
             let (start_ms, duration_ms) = (screen_ms, 260.0);
             let (is_lost, is_refused) = (false, false);
             self.add(Animation {
-                ink: kind,
+                kind,
                 from,
                 to,
                 start_ms,
@@ -248,7 +248,7 @@ impl MessageAnimations {
     }
 
     /// Removes the finished animations.
-    pub fn settle(&mut self, screen_ms: f64) {
+    pub fn remove_finished(&mut self, screen_ms: f64) {
         self.animations.retain(|s| {
             screen_ms < s.start_ms + s.duration_ms + if s.is_lost { FADE_MS } else { 0.0 }
         });
@@ -277,17 +277,17 @@ impl MessageAnimations {
                 let dead = s.is_lost && progress >= last;
                 let opacity = (s.start_ms + s.duration_ms + FADE_MS - screen_ms) / FADE_MS;
                 let progress = progress.clamp(0.0, last);
-                dot(scene, s.ink, (s.from, s.to), progress, (dead.then_some(opacity), s.sent_at))
+                dot(scene, s.kind, (s.from, s.to), progress, (dead.then_some(opacity), s.sent_at))
             })
             .collect();
-        dots.sort_by_key(|d| d.ink);
+        dots.sort_by_key(|d| d.kind);
         dots
     }
 }
 
 /// The dots of a paused world, at their exact positions.
 #[must_use]
-pub fn still(scene: &Scene, flights: &[Flight], now: Instant) -> Vec<Dot> {
+pub fn paused_dots(scene: &Scene, flights: &[Flight], now: Instant) -> Vec<Dot> {
     let mut dots: Vec<Dot> = flights
         .iter()
         // Omit overdue messages, which a cut link is holding back.
@@ -300,7 +300,7 @@ pub fn still(scene: &Scene, flights: &[Flight], now: Instant) -> Vec<Dot> {
             dot(scene, DotKind::Message(f.kind), ends, progress, (None, Some(f.sent_at)))
         })
         .collect();
-    dots.sort_by_key(|d| d.ink);
+    dots.sort_by_key(|d| d.kind);
     dots
 }
 
@@ -317,12 +317,12 @@ fn dot(
         _ => None,
     };
     Some(Dot {
-        ink: kind,
+        kind,
         x: from.0 + (to.0 - from.0) * progress,
         y: from.1 + (to.1 - from.1) * progress,
         from,
         to,
-        dead,
+        lost_opacity: dead,
         flight,
     })
 }
@@ -333,19 +333,19 @@ fn path(scene: &Scene, from: End, to: End) -> Option<((f64, f64), (f64, f64))> {
     let end = |end: End| match end {
         // From the middle of its upper edge.
         End::App(n) => {
-            let program = scene.programs.iter().find(|(of, ..)| *of == n);
-            program.map(|(_, x, _)| (*x, scene.frame_of(n).foot.0 - 24.0, 2.0))
+            let program = scene.apps.iter().find(|(of, ..)| *of == n);
+            program.map(|(_, x, _)| (*x, scene.frame_of(n).app_row.0 - 24.0, 2.0))
         }
         End::Node(h) => scene.node(h).map(|n| {
-            let (dx, dy) = shift(scene, h);
-            (n.place.x + dx, n.place.y + dy, n.place.r)
+            let (dx, dy) = partition_offset(scene, h);
+            (n.position.x + dx, n.position.y + dy, n.position.r)
         }),
     };
     let ((x1, y1, r1), (x2, y2, r2)) = (end(from)?, end(to)?);
-    if let Some(apart) = scene.apart.as_ref().filter(|apart| apart.has_machines)
+    if let Some(apart) = scene.two_machines.as_ref().filter(|apart| apart.has_machines)
         && let (End::Node(a), End::Node(b)) = (from, to)
-        && apart.has(a)
-        && apart.has(b)
+        && apart.contains(a)
+        && apart.contains(b)
     {
         // A sent message starts in the operating system's buffer.
         let machine = if a == apart.from.host { apart.from } else { apart.to };
@@ -363,7 +363,7 @@ fn path(scene: &Scene, from: End, to: End) -> Option<((f64, f64), (f64, f64))> {
 
 /// The offset that moves a node away from a partition.
 #[must_use]
-pub fn shift(scene: &Scene, host: HostIdx) -> (f64, f64) {
+pub fn partition_offset(scene: &Scene, host: HostIdx) -> (f64, f64) {
     let side = scene.sides.get(usize::from(host.0)).copied().unwrap_or(0);
     let Some(node) = scene.node(host).filter(|_| side > 0) else { return (0.0, 0.0) };
     // A single isolated node is not moved, because it would overlap its own replica.
@@ -376,14 +376,14 @@ pub fn shift(scene: &Scene, host: HostIdx) -> (f64, f64) {
         .iter()
         .zip(&scene.sides)
         .filter(|(_, s)| **s == side)
-        .map(|(n, _)| n.place)
+        .map(|(n, _)| n.position)
         .collect();
     let count = same_side.iter().map(|_| 1.0).sum::<f64>();
     let x = same_side.iter().map(|p| p.x).sum::<f64>() / count - scene.frame.centre.0;
     let y = same_side.iter().map(|p| p.y).sum::<f64>() / count - scene.frame.centre.1;
     let length = x.hypot(y);
     if length < 1.0 {
-        return (16.0 * node.place.angle.cos(), 16.0 * node.place.angle.sin());
+        return (16.0 * node.position.angle.cos(), 16.0 * node.position.angle.sin());
     }
     (x / length * 16.0, y / length * 16.0)
 }
@@ -391,7 +391,7 @@ pub fn shift(scene: &Scene, host: HostIdx) -> (f64, f64) {
 /// The fraction of its path that a lost message travels.
 fn loss_point(scene: &Scene, from: End, to: End) -> f64 {
     let (End::Node(a), End::Node(b)) = (from, to) else { return 0.9 };
-    if scene.apart.is_some_and(|apart| apart.has(a) && apart.has(b)) {
+    if scene.two_machines.is_some_and(|apart| apart.contains(a) && apart.contains(b)) {
         // Without power, nothing leaves the machine. Otherwise the message gets as far as the cut.
         let has_power = scene.node(a).is_some_and(|node| node.up);
         let way = path(scene, from, to).filter(|_| has_power);

@@ -23,10 +23,10 @@ use slotscope_core::{
 
 use crate::source::{history::History, picture::Picture};
 pub use layout::{Circle, Frame, Position};
-pub use marks::{Answer, Ballot, Halo, Wait};
+pub use marks::{Ballot, ElectionWait, Halo, VoteState};
 pub use owners::Segment;
 pub use sentinels::SentinelSide;
-pub use staging::{CommandExchange, Details, Staging, redirected};
+pub use staging::{CommandExchange, LayerData, Staging, parse_redirection};
 pub use two_machines::TwoMachines;
 
 /// The current role of a node.
@@ -39,9 +39,9 @@ pub enum Role {
     /// A replica.
     Replica,
     /// A master outside of a cluster: it has all keys.
-    Lone,
+    Standalone,
     /// A sentinel.
-    Watcher,
+    Sentinel,
 }
 
 impl Role {
@@ -49,10 +49,10 @@ impl Role {
     #[must_use]
     pub const fn id(self) -> &'static str {
         match self {
-            Self::Voter | Self::Lone => "master",
+            Self::Voter | Self::Standalone => "master",
             Self::Empty => "empty",
             Self::Replica => "replica",
-            Self::Watcher => "sentinel",
+            Self::Sentinel => "sentinel",
         }
     }
 }
@@ -71,11 +71,11 @@ pub struct NodeGlyph {
     /// The master that it replicates.
     pub master: Option<HostIdx>,
     /// Its position.
-    pub place: Position,
+    pub position: Position,
     /// Whether the process is actually running, whatever other nodes believe.
     pub up: bool,
     /// Whether the host was removed. It is not drawn then.
-    pub gone: bool,
+    pub is_removed: bool,
     /// The process is stopped by a signal.
     pub frozen: bool,
     /// Its health, according to the other nodes.
@@ -83,7 +83,7 @@ pub struct NodeGlyph {
     /// The number of running nodes that have marked it as FAIL.
     pub fail_views: usize,
     /// It refuses clients.
-    pub lid: bool,
+    pub refuses_clients: bool,
     /// Its current epoch, as far as it is known.
     pub epoch: Option<u64>,
     /// Its current epoch is behind the highest one.
@@ -93,7 +93,7 @@ pub struct NodeGlyph {
     /// The votes it asked for.
     pub ballot: Option<Ballot>,
     /// The election it waits for.
-    pub wait: Option<Wait>,
+    pub wait: Option<ElectionWait>,
     /// Its replication, when it is a replica.
     pub repl: Option<ReplGlyph>,
 }
@@ -117,7 +117,7 @@ pub struct ReplGlyph {
 impl ReplGlyph {
     /// The replication lag in bytes.
     #[must_use]
-    pub fn gap(&self) -> Option<u64> {
+    pub fn lag(&self) -> Option<u64> {
         self.master_offset.map(|m| m.saturating_sub(self.offset))
     }
 }
@@ -134,7 +134,7 @@ pub struct Scene {
     /// Slots without an owner.
     pub uncovered: u32,
     /// The node whose view is shown, if any.
-    pub eyes: Option<HostIdx>,
+    pub viewpoint: Option<HostIdx>,
     /// Masters with slots.
     pub voters: usize,
     /// Majority of the voters.
@@ -146,21 +146,21 @@ pub struct Scene {
     /// Single directions that are cut.
     pub cuts: Vec<(HostIdx, HostIdx)>,
     /// The number, centre and width of each running application.
-    pub programs: Vec<(u16, f64, f64)>,
+    pub apps: Vec<(u16, f64, f64)>,
     /// The dimensions of the stage, or of the cluster's half in the sentinel layout.
     pub frame: Frame,
     /// The sentinel half, if there is one.
-    pub watched: Option<SentinelSide>,
+    pub sentinel_side: Option<SentinelSide>,
     /// The two-machine layout, if it is in use.
-    pub apart: Option<TwoMachines>,
+    pub two_machines: Option<TwoMachines>,
 }
 
 impl Scene {
     /// Whether every running node refuses clients. That is then shown once, not at each node.
     #[must_use]
-    pub fn is_closed(&self) -> bool {
+    pub fn is_cluster_down(&self) -> bool {
         let mut running = self.nodes.iter().filter(|node| node.up).peekable();
-        running.peek().is_some() && running.all(|node| node.lid)
+        running.peek().is_some() && running.all(|node| node.refuses_clients)
     }
 
     /// The glyph of a machine.
@@ -178,7 +178,7 @@ impl Scene {
     /// The dimensions of the half that contains an application.
     #[must_use]
     pub fn frame_of(&self, app: u16) -> &Frame {
-        let watched = self.watched.as_ref().filter(|half| half.programs.contains(&app));
+        let watched = self.sentinel_side.as_ref().filter(|half| half.apps.contains(&app));
         watched.map_or(&self.frame, |half| &half.frame)
     }
 
@@ -188,7 +188,8 @@ impl Scene {
     pub fn has_voted(&self, a: HostIdx, b: HostIdx) -> bool {
         let of = |candidate: HostIdx, voter: HostIdx| {
             let ballot = self.node(candidate).and_then(|node| node.ballot.as_ref());
-            let is_answer = |answer: Answer| !matches!(answer, Answer::Open | Answer::Silent);
+            let is_answer =
+                |answer: VoteState| !matches!(answer, VoteState::Open | VoteState::Silent);
             ballot.is_some_and(|ballot| {
                 ballot.boxes.iter().any(|(of, answer)| *of == voter && is_answer(*answer))
             })
@@ -198,7 +199,7 @@ impl Scene {
 
     /// Whether the network is partitioned.
     #[must_use]
-    pub fn is_walled(&self) -> bool {
+    pub fn is_partitioned(&self) -> bool {
         self.sides.iter().any(|side| *side > 0)
     }
 }
@@ -223,23 +224,23 @@ pub fn build(
             .any(|s| s.rivals.iter().any(|(rival, epoch)| *rival == h && *epoch == s.epoch))
     };
     let roles: Vec<(Role, Option<HostIdx>)> = picture
-        .each()
+        .all_hosts()
         .map(|h| {
             let owns = owner_of(h).is_some() || is_equal(h);
             if owns { (Role::Voter, None) } else { reported_role(picture, h) }
         })
         .collect();
     let role = |h: HostIdx| roles.get(usize::from(h.0)).copied().unwrap_or((Role::Empty, None));
-    let voters: Vec<HostIdx> = picture.each().filter(|h| role(*h).0 == Role::Voter).collect();
+    let voters: Vec<HostIdx> = picture.all_hosts().filter(|h| role(*h).0 == Role::Voter).collect();
     let majority = majority(voters.len());
     let shards: Vec<(Option<u8>, Circle)> = picture
-        .here()
+        .present_hosts()
         .map(|h| {
             let circle = if role(h).0 == Role::Voter { Circle::Inner } else { Circle::Outer };
             (picture.letter(h), circle)
         })
         .collect();
-    let mut seats = layout::places(frame, &shards).into_iter();
+    let mut seats = layout::positions(frame, &shards).into_iter();
     // A removed host leaves no gap.
     let nowhere = Position { x: -99.0, y: -99.0, r: 0.0, angle: 0.0, circle: Circle::Outer };
     let places: Vec<Position> = picture
@@ -250,7 +251,7 @@ pub fn build(
     let highest = picture.epoch();
     let electorate = marks::Electorate { voters: &voters, majority };
     let nodes = picture
-        .each()
+        .all_hosts()
         .zip(&picture.hosts)
         .zip(&places)
         .map(|((host, machine), place)| {
@@ -264,13 +265,13 @@ pub fn build(
                 role,
                 shard: picture.letter(host),
                 master,
-                place: *place,
+                position: *place,
                 up: machine.up,
-                gone: machine.gone,
+                is_removed: machine.gone,
                 frozen: machine.frozen,
                 health,
                 fail_views,
-                lid: view.is_some_and(|v| !v.serving.ok),
+                refuses_clients: view.is_some_and(|v| !v.serving.ok),
                 epoch,
                 behind: epoch.is_some_and(|e| e < highest),
                 halo: marks::halo(picture, viewpoint, &electorate, host, fail_views > 0),
@@ -289,24 +290,24 @@ pub fn build(
             .sum(),
         uncovered: ruler.iter().filter(|s| s.owner.is_none()).map(Segment::len).sum(),
         ruler,
-        eyes: viewpoint,
+        viewpoint,
         voters: voters.len(),
         majority,
         voters_up: voters.iter().filter(|voter| picture.is_up(**voter)).count(),
         sides: sides(picture),
         cuts: picture.cuts.clone(),
-        programs: programs(picture, frame),
+        apps: programs(picture, frame),
         frame: *frame,
-        watched: None,
-        apart: None,
+        sentinel_side: None,
+        two_machines: None,
     }
 }
 
 impl Scene {
     /// Shows the other nodes as the viewpoint node sees them, without moving them.
-    pub fn believe(&mut self, picture: &Picture) {
+    pub fn apply_viewpoint(&mut self, picture: &Picture) {
         let Some((viewpoint, view)) =
-            self.eyes.and_then(|viewpoint| Some((viewpoint, picture.view(viewpoint)?)))
+            self.viewpoint.and_then(|viewpoint| Some((viewpoint, picture.view(viewpoint)?)))
         else {
             return;
         };
@@ -319,7 +320,7 @@ impl Scene {
                 Some(_) | None => (Role::Empty, None),
             };
             // Hide the state that only the other node knows.
-            (node.up, node.frozen, node.lid, node.epoch) = (true, false, false, None);
+            (node.up, node.frozen, node.refuses_clients, node.epoch) = (true, false, false, None);
             (node.ballot, node.wait, node.repl) = (None, None, None);
         }
     }
@@ -366,7 +367,7 @@ fn health(
         let health = opinion(viewpoint).unwrap_or(Health::Ok);
         return (health, usize::from(health == Health::Fail));
     }
-    let fails = picture.each().filter(|h| opinion(*h) == Some(Health::Fail)).count();
+    let fails = picture.all_hosts().filter(|h| opinion(*h) == Some(Health::Fail)).count();
     let suspected = voters.iter().any(|h| opinion(*h) == Some(Health::Pfail));
     let health = match (fails > 0, suspected) {
         (true, _) => Health::Fail,
@@ -380,7 +381,7 @@ fn programs(picture: &Picture, frame: &Frame) -> Vec<(u16, f64, f64)> {
     let running: Vec<u16> =
         (0..).zip(&picture.ledgers).filter(|(_, app)| !app.over).map(|(n, _)| n).collect();
     let place = |(at, n): (usize, &u16)| {
-        let (x, width) = layout::program(frame, at, running.len());
+        let (x, width) = layout::app_position(frame, at, running.len());
         (*n, x, width)
     };
     running.iter().enumerate().map(place).collect()
@@ -407,12 +408,12 @@ fn replication(picture: &Picture, view: &Snapshot, master: Option<HostIdx>) -> O
 /// The side of the partition that each host is on. Hosts in no group form one more side.
 fn sides(picture: &Picture) -> Vec<u8> {
     let mut sides = vec![0; picture.hosts.len()];
-    if picture.wall.is_empty() {
+    if picture.partition.is_empty() {
         return sides;
     }
-    let rest = u8::try_from(picture.wall.len() + 1).unwrap_or(u8::MAX);
+    let rest = u8::try_from(picture.partition.len() + 1).unwrap_or(u8::MAX);
     sides.fill(rest);
-    for (n, group) in (1..).zip(&picture.wall) {
+    for (n, group) in (1..).zip(&picture.partition) {
         for host in group {
             if let Some(side) = sides.get_mut(usize::from(host.0)) {
                 *side = n;

@@ -94,7 +94,7 @@ pub fn segments(picture: &Picture, viewpoint: Option<HostIdx>) -> Vec<Segment> {
 
 fn claims(picture: &Picture, viewpoint: Option<HostIdx>) -> Vec<Claim> {
     let mut claims = Vec::new();
-    for host in picture.each().filter(|h| viewpoint.is_none_or(|e| e == *h)) {
+    for host in picture.all_hosts().filter(|h| viewpoint.is_none_or(|e| e == *h)) {
         let Some(view) = picture.view(host) else { continue };
         for peer in &view.peers {
             let Some(owner) = picture.ids.get(&peer.id).copied() else { continue };

@@ -13,14 +13,14 @@ pub enum Area<'a> {
     /// A centre and a radius.
     Disc(Point, f64),
     /// A polygon.
-    Corners(&'a [Point]),
+    Polygon(&'a [Point]),
 }
 
 /// The style of a line.
 #[derive(Clone, Copy, Debug)]
 pub struct Stroke<'a> {
     /// Its colour.
-    pub ink: &'a str,
+    pub colour: &'a str,
     /// Its width.
     pub width: f64,
     /// The lengths of dash and gap; `None` for a solid line.
@@ -32,8 +32,8 @@ pub struct Stroke<'a> {
 impl<'a> Stroke<'a> {
     /// A solid, opaque line.
     #[must_use]
-    pub const fn plain(ink: &'a str, width: f64) -> Self {
-        Self { ink, width, dashes: None, alpha: 1.0 }
+    pub const fn solid(ink: &'a str, width: f64) -> Self {
+        Self { colour: ink, width, dashes: None, alpha: 1.0 }
     }
 }
 
@@ -41,13 +41,13 @@ impl<'a> Stroke<'a> {
 #[derive(Clone, Copy, Debug)]
 pub struct TextStyle<'a> {
     /// The colour.
-    pub ink: &'a str,
+    pub colour: &'a str,
     /// The font size.
     pub size: f64,
     /// The font weight; 400 is normal.
     pub weight: u16,
     /// The colour of an outline, which keeps text legible over lines.
-    pub around: Option<&'a str>,
+    pub outline: Option<&'a str>,
 }
 
 /// A drawing surface.
@@ -62,20 +62,20 @@ pub trait Pen {
 
 /// Writes SVG elements. The `attributes` of its methods are inserted verbatim.
 #[derive(Debug, Default)]
-pub struct Sketch {
+pub struct SvgWriter {
     /// The elements so far.
     pub svg: String,
 }
 
-impl Sketch {
+impl SvgWriter {
     /// Writes text, positioned by its baseline.
     pub fn text(&mut self, (x, y): Point, attributes: &str, text: &str) {
-        let text = escaped(text);
+        let text = escape_xml(text);
         self.write(format_args!("<text x=\"{x:.1}\" y=\"{y:.1}\" {attributes}>{text}</text>"));
     }
 
     /// Writes line segments as one path.
-    pub fn ways(&mut self, lines: &[(Point, Point)], attributes: &str) {
+    pub fn path(&mut self, lines: &[(Point, Point)], attributes: &str) {
         self.write(format_args!("<path fill=\"none\" {attributes} d=\""));
         for ((x1, y1), (x2, y2)) in lines {
             self.write(format_args!("M{x1:.1} {y1:.1}L{x2:.1} {y2:.1}"));
@@ -84,7 +84,7 @@ impl Sketch {
     }
 
     /// Writes a polygon.
-    pub fn corners(&mut self, corners: &[Point], attributes: &str) {
+    pub fn polygon(&mut self, corners: &[Point], attributes: &str) {
         self.write(format_args!("<polygon {attributes} points=\""));
         for (x, y) in corners {
             self.write(format_args!("{x:.1},{y:.1} "));
@@ -103,9 +103,9 @@ impl Sketch {
     }
 }
 
-impl Pen for Sketch {
+impl Pen for SvgWriter {
     fn lines(&mut self, lines: &[(Point, Point)], stroke: Stroke<'_>) {
-        self.ways(lines, &stroke_attributes(stroke));
+        self.path(lines, &stroke_attributes(stroke));
     }
 
     fn area(&mut self, area: Area<'_>, fill: &str, stroke: Option<Stroke<'_>>) {
@@ -113,19 +113,19 @@ impl Pen for Sketch {
             format!("fill=\"{fill}\" {}", stroke.map(stroke_attributes).unwrap_or_default());
         match area {
             Area::Disc(at, r) => self.disc(at, r, &attributes),
-            Area::Corners(corners) => self.corners(corners, &attributes),
+            Area::Polygon(corners) => self.polygon(corners, &attributes),
         }
     }
 
     fn centred_text(&mut self, (x, y): Point, text: &str, style: TextStyle<'_>) {
-        let TextStyle { ink, size, weight, around } = style;
+        let TextStyle { colour: ink, size, weight, outline: around } = style;
         // The baseline is about a third of the font size below the centre.
         let at = (x, y + size * 0.35);
         let attributes =
             format!("font-size=\"{size}\" font-weight=\"{weight}\" text-anchor=\"middle\"");
         // Some viewers paint the stroke over the fill, so the outline is a separate element.
         if let Some(around) = around {
-            let edge = stroke_attributes(Stroke::plain(around, 4.0));
+            let edge = stroke_attributes(Stroke::solid(around, 4.0));
             self.text(
                 at,
                 &format!("{attributes} fill=\"{around}\" {edge} aria-hidden=\"true\""),
@@ -136,7 +136,7 @@ impl Pen for Sketch {
     }
 }
 
-fn stroke_attributes(Stroke { ink, width, dashes, alpha }: Stroke<'_>) -> String {
+fn stroke_attributes(Stroke { colour: ink, width, dashes, alpha }: Stroke<'_>) -> String {
     // A solid line is a dash pattern without gaps.
     let (dash, gap) = dashes.unwrap_or((1.0, 0.0));
     format!(
@@ -146,7 +146,7 @@ fn stroke_attributes(Stroke { ink, width, dashes, alpha }: Stroke<'_>) -> String
 
 /// Escapes text for XML.
 #[must_use]
-pub fn escaped(text: &str) -> String {
+pub fn escape_xml(text: &str) -> String {
     text.replace('&', "&amp;").replace('<', "&lt;").replace('"', "&quot;")
 }
 
@@ -172,8 +172,8 @@ mod tests {
 
     #[test]
     fn text_is_escaped() {
-        let mut sketch = Sketch::default();
-        let style = TextStyle { ink: "#000", size: 10.0, weight: 400, around: None };
+        let mut sketch = SvgWriter::default();
+        let style = TextStyle { colour: "#000", size: 10.0, weight: 400, outline: None };
         sketch.centred_text((1.0, 2.0), "a<b & \"c\"", style);
         assert!(sketch.svg.ends_with(">a&lt;b &amp; &quot;c&quot;</text>"), "{}", sketch.svg);
     }

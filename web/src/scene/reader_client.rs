@@ -7,7 +7,7 @@ use super::{CommandExchange, Frame, Scene, message_animations};
 pub const ARROWS_MAX: usize = 3;
 /// The offset from a server's centre at which a command arrives. The reply leaves on the other
 /// side.
-pub const ASIDE: f64 = 14.0;
+pub const SIDE_OFFSET: f64 = 14.0;
 /// The maximum length of a moving label, in characters.
 const LABEL_CHARS_MAX: usize = 22;
 
@@ -19,29 +19,29 @@ pub struct Packet {
     /// Its label; empty if there are too many to read.
     pub text: String,
     /// Whether it is a reply.
-    pub back: bool,
+    pub is_reply: bool,
 }
 
 /// The box of the client: left, top, width, height.
 #[must_use]
-pub fn client(frame: &Frame, narrow: bool, is_projector: bool) -> (f64, f64, f64, f64) {
+pub fn client_box(frame: &Frame, narrow: bool, is_projector: bool) -> (f64, f64, f64, f64) {
     let (height, width, lift) = match (narrow, is_projector) {
         (true, _) => (52.0, 340.0, 4.0),
         (false, true) => (100.0, 480.0, 0.0),
         (false, false) => (84.0, 360.0, 40.0),
     };
-    (frame.centre.0 - width / 2.0, frame.foot.0 + 24.0 - height - lift, width, height)
+    (frame.centre.0 - width / 2.0, frame.app_row.0 + 24.0 - height - lift, width, height)
 }
 
 /// The x coordinate at which a command leaves the client for a server at `x`.
 #[must_use]
-pub fn door((left, width): (f64, f64), x: f64) -> f64 {
+pub fn exit_x((left, width): (f64, f64), x: f64) -> f64 {
     x.clamp(left + 20.0, left + width - 20.0)
 }
 
 /// The packet of a command or reply that has travelled this fraction of its path.
 #[must_use]
-pub fn parcel(
+pub fn packet_at(
     scene: &Scene,
     (left, top, width): (f64, f64, f64),
     (exchange, is_reply, progress): (&CommandExchange, bool, f64),
@@ -49,14 +49,14 @@ pub fn parcel(
     is_busy: bool,
 ) -> Option<Packet> {
     let node = scene.node(exchange.host)?;
-    let (dx, dy) = message_animations::shift(scene, exchange.host);
-    let (x, y) = (node.place.x + dx, node.place.y + dy);
+    let (dx, dy) = message_animations::partition_offset(scene, exchange.host);
+    let (x, y) = (node.position.x + dx, node.position.y + dy);
     let server_end = if is_busy {
         (x, y)
     } else {
-        (x + if is_reply { -ASIDE } else { ASIDE }, y + node.place.r + below)
+        (x + if is_reply { -SIDE_OFFSET } else { SIDE_OFFSET }, y + node.position.r + below)
     };
-    let client_x = if is_busy { left + width / 2.0 } else { door((left, width), server_end.0) };
+    let client_x = if is_busy { left + width / 2.0 } else { exit_x((left, width), server_end.0) };
     // Ease in and out, so that the label can be read at both ends.
     let eased = progress * progress * (3.0 - 2.0 * progress);
     let fraction = if is_reply { 1.0 - eased } else { eased };
@@ -64,10 +64,10 @@ pub fn parcel(
         (client_x + (server_end.0 - client_x) * fraction, top + (server_end.1 - top) * fraction);
     let text = match (is_busy, is_reply) {
         (true, _) => String::new(),
-        (false, false) => truncate(&exchange.words.join(" ")),
+        (false, false) => truncate(&exchange.args.join(" ")),
         (false, true) => truncate(&reply_label(exchange.answer.as_deref()?)),
     };
-    Some(Packet { at, text, back: is_reply })
+    Some(Packet { at, text, is_reply })
 }
 
 /// Shortens a reply for its label. The full address of a redirection is shown beside the server

@@ -15,36 +15,36 @@ use slotscope_core::{
     time::Instant,
 };
 
-use super::{Answer, Ballot, Circle, Frame, Halo, NodeGlyph, Position, Role, Scene};
+use super::{Ballot, Circle, Frame, Halo, NodeGlyph, Position, Role, Scene, VoteState};
 use crate::source::{history::History, picture::Picture};
 
 /// The dimensions of both halves, in pixels of the whole drawing. On the left, `inner` and `outer`
 /// are the horizontal and vertical radius. On the right, they are the offsets of the upper and the
 /// lower row.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Pair {
+pub struct SplitLayout {
     /// Servers and the sentinels that watch them.
-    pub watched: Frame,
+    pub sentinel: Frame,
     /// The cluster.
     pub cluster: Frame,
 }
 
 /// A desktop window.
-pub const DESK: Pair = pair(
+pub const DESKTOP: SplitLayout = pair(
     Frame {
         ruler: (8.0, 44.0, 416.0, 26.0),
         centre: (216.0, 370.0),
         inner: 168.0,
         outer: 216.0,
-        foot: (690.0, 416.0),
-        ..super::layout::DESK
+        app_row: (690.0, 416.0),
+        ..super::layout::DESKTOP
     },
     (448.0, 0.0),
     (108.0, 108.0),
 );
 
 /// A phone: one system below the other.
-pub const PHONE: Pair = pair(
+pub const PHONE: SplitLayout = pair(
     Frame {
         ruler: (20.0, 17.0, 350.0, 16.0),
         centre: (195.0, 107.0),
@@ -52,7 +52,7 @@ pub const PHONE: Pair = pair(
         outer: 54.0,
         master: 21.0,
         replica: 19.0,
-        foot: (184.0, 350.0),
+        app_row: (184.0, 350.0),
         ..super::layout::PHONE
     },
     (0.0, 214.0),
@@ -60,7 +60,7 @@ pub const PHONE: Pair = pair(
 );
 
 /// A classroom projector.
-pub const PROJECTOR: Pair = pair(
+pub const PROJECTOR: SplitLayout = pair(
     Frame {
         ruler: (0.0, 44.0, 366.0, 34.0),
         centre: (183.0, 366.0),
@@ -68,7 +68,7 @@ pub const PROJECTOR: Pair = pair(
         outer: 210.0,
         master: 42.0,
         replica: 40.0,
-        foot: (690.0, 366.0),
+        app_row: (690.0, 366.0),
         ..super::layout::PROJECTOR
     },
     (394.0, 0.0),
@@ -76,17 +76,17 @@ pub const PROJECTOR: Pair = pair(
 );
 
 /// Derives the cluster's half from the sentinel half, with an offset and its own row positions.
-const fn pair(watched: Frame, (x, y): (f64, f64), (inner, outer): (f64, f64)) -> Pair {
+const fn pair(watched: Frame, (x, y): (f64, f64), (inner, outer): (f64, f64)) -> SplitLayout {
     let (left, top, width, height) = watched.ruler;
     let cluster = Frame {
         ruler: (left + x, top + y, width, height),
         centre: (watched.centre.0 + x, watched.centre.1 + y),
-        foot: (watched.foot.0 + y, watched.foot.1),
+        app_row: (watched.app_row.0 + y, watched.app_row.1),
         inner,
         outer,
         ..watched
     };
-    Pair { watched, cluster }
+    SplitLayout { sentinel: watched, cluster }
 }
 
 /// The shard colour of the monitored servers. No shard of a small cluster has it.
@@ -104,12 +104,12 @@ pub struct SentinelSide {
     /// The master in the sentinels' newest configuration.
     pub master: Option<HostIdx>,
     /// The applications in this half.
-    pub programs: Vec<u16>,
+    pub apps: Vec<u16>,
 }
 
 /// Whether a world has sentinels.
 #[must_use]
-pub fn is_one(picture: &Picture) -> bool {
+pub fn has_sentinels(picture: &Picture) -> bool {
     picture.hosts.iter().any(|host| matches!(host.runs, Runs::Sentinel { .. }))
 }
 
@@ -126,12 +126,12 @@ pub fn arrange(scene: &mut Scene, picture: &Picture, history: &History, frame: &
     for (node, host) in scene.nodes.iter_mut().zip(&picture.hosts) {
         match host.runs {
             Runs::Stranger | Runs::Member | Runs::Known(_) => {
-                node.place = in_rows(&right, node, columns);
+                node.position = in_rows(&right, node, columns);
             }
             Runs::Sentinel { .. } => {
-                node.role = Role::Watcher;
+                node.role = Role::Sentinel;
                 // From eight o'clock, clockwise: the first one is asked by the application.
-                node.place = around_master(frame, 4 + sentinels * 2, sentinel_radius(frame));
+                node.position = around_master(frame, 4 + sentinels * 2, sentinel_radius(frame));
                 node.ballot = ballot(picture, past, node.host);
                 sentinels += 1;
             }
@@ -139,11 +139,11 @@ pub fn arrange(scene: &mut Scene, picture: &Picture, history: &History, frame: &
                 node.shard = Some(HUE);
                 node.epoch = None;
                 if node.role != Role::Replica {
-                    node.role = Role::Lone;
+                    node.role = Role::Standalone;
                 }
                 if Some(node.host) == master {
                     let (x, y) = frame.centre;
-                    node.place = Position {
+                    node.position = Position {
                         x,
                         y,
                         circle: Circle::Inner,
@@ -152,7 +152,7 @@ pub fn arrange(scene: &mut Scene, picture: &Picture, history: &History, frame: &
                 } else {
                     // Ten o'clock, two o'clock, and last six o'clock, which blocks the
                     // application's path.
-                    node.place = around_master(frame, 5 + replicas * 2, frame.replica);
+                    node.position = around_master(frame, 5 + replicas * 2, frame.replica);
                     replicas += 1;
                 }
                 (node.halo, node.health) = halo(picture, node.port);
@@ -161,19 +161,19 @@ pub fn arrange(scene: &mut Scene, picture: &Picture, history: &History, frame: &
         }
     }
     let (mut left, mut programs) = (Vec::new(), Vec::new());
-    for (n, ..) in &scene.programs {
+    for (n, ..) in &scene.apps {
         if is_outside(picture, *n) { left.push(*n) } else { programs.push(*n) }
     }
     let place = |frame: &Frame, apps: &[u16]| -> Vec<(u16, f64, f64)> {
         let place = |(at, n): (usize, &u16)| {
-            let (x, width) = super::layout::program(frame, at, apps.len());
+            let (x, width) = super::layout::app_position(frame, at, apps.len());
             (*n, x, width)
         };
         apps.iter().enumerate().map(place).collect()
     };
-    scene.programs = place(frame, &left);
-    scene.programs.extend(place(&right, &programs));
-    scene.watched = Some(SentinelSide { frame: *frame, master, programs: left });
+    scene.apps = place(frame, &left);
+    scene.apps.extend(place(&right, &programs));
+    scene.sentinel_side = Some(SentinelSide { frame: *frame, master, apps: left });
 }
 
 /// Whether an application writes to a server outside of the cluster.
@@ -190,7 +190,7 @@ fn in_rows(frame: &Frame, node: &NodeGlyph, columns: u8) -> Position {
     let x = left + width * (f64::from(column) + 0.5) / f64::from(columns);
     let (dy, r, circle) = match node.role {
         Role::Voter => (-frame.inner, frame.master, Circle::Inner),
-        Role::Empty | Role::Replica | Role::Lone | Role::Watcher => {
+        Role::Empty | Role::Replica | Role::Standalone | Role::Sentinel => {
             (frame.outer, frame.replica, Circle::Outer)
         }
     };
@@ -221,7 +221,7 @@ fn halo(picture: &Picture, port: u16) -> (Option<Halo>, Health) {
         };
         view.masters.iter().any(of)
     };
-    let hosts = picture.each().zip(&picture.hosts);
+    let hosts = picture.all_hosts().zip(&picture.hosts);
     let hosts = hosts.filter(|(_, host)| matches!(host.runs, Runs::Sentinel { .. }));
     let view = |at: HostIdx| picture.sentinels.get(usize::from(at.0)).and_then(Option::as_ref);
     let segments: Vec<(HostIdx, bool)> =
@@ -247,10 +247,10 @@ fn ballot(picture: &Picture, past: &[Record], host: HostIdx) -> Option<Ballot> {
             && sentinel_verdict(record).is_some_and(|it| it.step == SentinelStep::Stands)
     })?;
     let epoch = sentinel_verdict(&past[asked])?.epoch;
-    let hosts = picture.each().zip(&picture.sentinels);
-    let mut boxes: Vec<(HostIdx, Answer)> = hosts
+    let hosts = picture.all_hosts().zip(&picture.sentinels);
+    let mut boxes: Vec<(HostIdx, VoteState)> = hosts
         .filter(|(at, view)| view.is_some() && *at != host)
-        .map(|(at, _)| (at, Answer::Open))
+        .map(|(at, _)| (at, VoteState::Open))
         .collect();
     let mut won: Option<Instant> = None;
     for record in &past[asked..] {
@@ -260,13 +260,13 @@ fn ballot(picture: &Picture, past: &[Record], host: HostIdx) -> Option<Ballot> {
         };
         if verdict.step == SentinelStep::Vote && verdict.leader == Some(own.id) {
             let voter = boxes.iter_mut().find(|(at, _)| Some(*at) == record.host);
-            voter.into_iter().for_each(|voter| voter.1 = Answer::Given);
+            voter.into_iter().for_each(|voter| voter.1 = VoteState::Given);
         } else if verdict.step == SentinelStep::Leads && record.host == Some(host) {
             won = Some(record.at);
             boxes
                 .iter_mut()
-                .filter(|it| it.1 == Answer::Given)
-                .for_each(|it| it.1 = Answer::Counted);
+                .filter(|it| it.1 == VoteState::Given)
+                .for_each(|it| it.1 = VoteState::Counted);
         }
     }
     let needed = own.masters.first().map_or(0, |master| master.majority);
@@ -315,11 +315,11 @@ mod tests {
         Sim::new(plan).unwrap()
     }
 
-    fn at(sim: &mut Sim, ms: u64, pair: &Pair) -> Scene {
+    fn at(sim: &mut Sim, ms: u64, pair: &SplitLayout) -> Scene {
         sim.advance(Instant::from_millis(ms), || true);
         let picture = sim.picture();
         let mut scene = super::super::build(&picture, sim.history(), None, &pair.cluster);
-        arrange(&mut scene, &picture, sim.history(), &pair.watched);
+        arrange(&mut scene, &picture, sim.history(), &pair.sentinel);
         scene
     }
 
@@ -327,19 +327,20 @@ mod tests {
     #[test]
     fn both_halves_have_room() {
         let mut sim = both();
-        for pair in [&DESK, &PHONE, &PROJECTOR] {
+        for pair in [&DESKTOP, &PHONE, &PROJECTOR] {
             let scene = at(&mut sim, 5000, pair);
             let half = |node: &NodeGlyph| match node.role {
-                Role::Watcher => (node.place.r * 2.0, node.place.r),
-                _ => (node.place.r, node.place.r),
+                Role::Sentinel => (node.position.r * 2.0, node.position.r),
+                _ => (node.position.r, node.position.r),
             };
             for (n, a) in scene.nodes.iter().enumerate() {
                 let (width, height) = half(a);
                 let size = pair.cluster.size;
-                assert!(a.place.x - width >= 0.0 && a.place.x + width <= size.0, "{a:?}");
-                assert!(a.place.y + height < pair.cluster.foot.0 - 18.0, "{a:?}");
+                assert!(a.position.x - width >= 0.0 && a.position.x + width <= size.0, "{a:?}");
+                assert!(a.position.y + height < pair.cluster.app_row.0 - 18.0, "{a:?}");
                 for b in &scene.nodes[..n] {
-                    let (x, y) = ((a.place.x - b.place.x).abs(), (a.place.y - b.place.y).abs());
+                    let (x, y) =
+                        ((a.position.x - b.position.x).abs(), (a.position.y - b.position.y).abs());
                     let (other_width, other_height) = half(b);
                     let apart = x > width + other_width || y > height + other_height;
                     assert!(apart, "{} and {} in {:?}", a.port, b.port, pair.cluster.size);
@@ -353,15 +354,15 @@ mod tests {
     #[test]
     fn a_sentinel_failover_uses_the_same_indicators() {
         let mut sim = both();
-        let scene = at(&mut sim, 8000, &DESK);
-        let centre = |scene: &Scene| scene.watched.as_ref().unwrap().master;
+        let scene = at(&mut sim, 8000, &DESKTOP);
+        let centre = |scene: &Scene| scene.sentinel_side.as_ref().unwrap().master;
         assert_eq!(centre(&scene), Some(HostIdx(6)));
         let repl = scene.by_port(6380).unwrap().repl.unwrap();
         assert_eq!((repl.master, repl.link), (HostIdx(6), MasterLink::Up));
         sim.act(Action::Kill(HostIdx(6)));
         let (mut suspected, mut closed, mut votes) = (false, false, 0);
         for step in 1..160 {
-            let scene = at(&mut sim, 8000 + step * 50, &DESK);
+            let scene = at(&mut sim, 8000 + step * 50, &DESKTOP);
             if let Some(halo) = &scene.by_port(6379).unwrap().halo {
                 assert_eq!((halo.segments.len(), halo.needed), (3, 2));
                 suspected |= !halo.closed;
@@ -373,9 +374,9 @@ mod tests {
             votes = votes.max(ballots.map(|ballot| ballot.votes() + 1).max().unwrap_or(0));
         }
         assert!(suspected && closed && votes >= 2, "{suspected} {closed} {votes}");
-        let scene = at(&mut sim, 17_000, &DESK);
+        let scene = at(&mut sim, 17_000, &DESKTOP);
         let new = scene.node(centre(&scene).unwrap()).unwrap();
-        assert!(new.port != 6379 && new.role == Role::Lone && new.up, "{new:?}");
-        assert_eq!((new.place.x, new.place.y), DESK.watched.centre);
+        assert!(new.port != 6379 && new.role == Role::Standalone && new.up, "{new:?}");
+        assert_eq!((new.position.x, new.position.y), DESKTOP.sentinel.centre);
     }
 }

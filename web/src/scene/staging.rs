@@ -17,17 +17,17 @@ pub struct Staging {
     /// The visible layers; `None` for the lab's default set.
     pub layers: Option<Vec<Layer>>,
     /// Extra layers that the lab shows when it is opened from a lesson.
-    pub also: Vec<Layer>,
+    pub extra_layers: Vec<Layer>,
     /// The highlighted parts. Everything else is dimmed, unless this is empty.
-    pub points: Vec<Highlight>,
+    pub highlights: Vec<Highlight>,
     /// Whether highlighted parts get a ring.
     pub ringed: bool,
     /// Commands typed since then are shown.
     pub since: Instant,
     /// The reader's client.
-    pub you: Option<ReaderClient>,
+    pub client: Option<ReaderClient>,
     /// The server that the pointer is on, here or in the list of answers.
-    pub pointed: Option<u16>,
+    pub hovered: Option<u16>,
     /// Whether to omit parts that are not highlighted, as on a phone or a projector.
     pub sparse: bool,
     /// Whether this is a scratch cluster instead of the reader's own.
@@ -38,7 +38,7 @@ impl Staging {
     /// Whether a layer is shown.
     #[must_use]
     pub fn shows(&self, layer: &Layer) -> bool {
-        let in_lab = || is_lab_layer(layer) || self.also.contains(layer);
+        let in_lab = || is_lab_layer(layer) || self.extra_layers.contains(layer);
         self.layers.as_ref().map_or_else(in_lab, |layers| layers.contains(layer))
     }
 
@@ -71,7 +71,7 @@ impl Staging {
 
     /// The server about which gossip is shown spreading.
     #[must_use]
-    pub fn news_of(&self) -> Option<u16> {
+    pub fn gossip_subject(&self) -> Option<u16> {
         self.layers.iter().flatten().find_map(|layer| match layer {
             Layer::Knows(port) => Some(*port),
             _ => None,
@@ -79,7 +79,7 @@ impl Staging {
     }
 
     /// The servers whose slot maps are shown, each on its own bar.
-    pub fn believers(&self) -> impl Iterator<Item = u16> + '_ {
+    pub fn slot_map_ports(&self) -> impl Iterator<Item = u16> + '_ {
         self.layers.iter().flatten().filter_map(|layer| match layer {
             Layer::Believes(port) => Some(*port),
             _ => None,
@@ -88,7 +88,7 @@ impl Staging {
 
     /// Two servers that are shown alone, and whether with their machines.
     #[must_use]
-    pub fn apart(&self) -> Option<((u16, u16), bool)> {
+    pub fn two_machines(&self) -> Option<((u16, u16), bool)> {
         let pair = self.layers.iter().flatten().find_map(|layer| match layer {
             Layer::Between(from, to) => Some((*from, *to)),
             _ => None,
@@ -107,7 +107,7 @@ impl Staging {
 
     /// How many masters there will be, if the lesson says it.
     #[must_use]
-    pub fn seats(&self) -> Option<u8> {
+    pub fn planned_masters(&self) -> Option<u8> {
         self.layers.iter().flatten().find_map(|layer| match layer {
             Layer::Seats(count) => Some(*count),
             _ => None,
@@ -117,7 +117,7 @@ impl Staging {
     /// Whether a heartbeat between these ports is drawn. While one server's timers are shown, only
     /// its PINGs and their PONGs are.
     #[must_use]
-    pub fn follows(&self, kind: FlightKind, from: u16, to: u16) -> bool {
+    pub fn shows_heartbeat(&self, kind: FlightKind, from: u16, to: u16) -> bool {
         match (self.clocks_of(), kind) {
             (None, _) => true,
             (Some(port), FlightKind::Ping) => from == port,
@@ -128,21 +128,21 @@ impl Staging {
 
     /// Whether this part is highlighted, or nothing is.
     #[must_use]
-    pub fn means(&self, highlight: Highlight) -> bool {
-        self.points.is_empty() || self.points.contains(&highlight)
+    pub fn is_in_focus(&self, highlight: Highlight) -> bool {
+        self.highlights.is_empty() || self.highlights.contains(&highlight)
     }
 
     /// Whether there is room for something beside the servers.
     #[must_use]
     pub fn has_room(&self, highlight: Highlight) -> bool {
-        !self.sparse || self.means(highlight)
+        !self.sparse || self.is_in_focus(highlight)
     }
 
     /// Whether messages of this kind are drawn, which depends on the visible layers.
     #[must_use]
-    pub fn carries(&self, dot_kind: DotKind) -> bool {
+    pub fn shows_message(&self, dot_kind: DotKind) -> bool {
         match dot_kind {
-            DotKind::Ask | DotKind::Ack | DotKind::Refusal => {
+            DotKind::Request | DotKind::Ack | DotKind::Refusal => {
                 self.shows(&Layer::App) && self.has_room(Highlight::App)
             }
             DotKind::Message(FlightKind::Replication) => self.shows(&Layer::Copies),
@@ -158,8 +158,8 @@ impl Staging {
 
     /// The CSS class that dims a part that is not highlighted.
     #[must_use]
-    pub fn tone(&self, highlight: Highlight) -> Option<&'static str> {
-        (!self.means(highlight)).then_some("pale")
+    pub fn dim_class(&self, highlight: Highlight) -> Option<&'static str> {
+        (!self.is_in_focus(highlight)).then_some("pale")
     }
 }
 
@@ -206,9 +206,9 @@ const fn is_lab_layer(layer: &Layer) -> bool {
 
 /// The data that some layers need in addition to the picture.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Details {
+pub struct LayerData {
     /// Commands typed since the last press.
-    pub talks: Vec<CommandExchange>,
+    pub exchanges: Vec<CommandExchange>,
     /// The value of the displayed key on each host that has it.
     pub values: Vec<(HostIdx, String)>,
     /// The keys of the enlarged slot on each host that has any.
@@ -217,18 +217,18 @@ pub struct Details {
     pub restarts: Vec<(HostIdx, u32)>,
 }
 
-impl Details {
+impl LayerData {
     /// Collects the data for the layers of `staging`.
     #[must_use]
-    pub fn of(staging: &Staging, picture: &Picture, history: &History, world: &World) -> Self {
-        let exchanges = talks(history.until(picture.now), staging.since);
+    pub fn collect(staging: &Staging, picture: &Picture, history: &History, world: &World) -> Self {
+        let exchanges = command_exchanges(history.until(picture.now), staging.since);
         let values = staging.key().map(|key| {
             let at_host = |host| {
                 let keys = world.keys_in(host, key_slot(key.as_bytes()));
                 let value = keys.into_iter().find(|(name, _)| name == key)?.1?;
                 Some((host, value))
             };
-            picture.each().filter_map(at_host).collect()
+            picture.all_hosts().filter_map(at_host).collect()
         });
         let keys = staging.slot().and_then(Slot::new).map(|slot| {
             let at_host = |host| {
@@ -236,7 +236,7 @@ impl Details {
                 (host, names)
             };
             picture
-                .each()
+                .all_hosts()
                 .map(at_host)
                 .filter(|(_, names): &(_, Vec<String>)| !names.is_empty())
                 .collect()
@@ -244,12 +244,12 @@ impl Details {
         let restarts = if staging.shows(&Layer::Version) {
             let past = history.until(picture.now);
             let at_host = |host| (host, restarts(past, host));
-            picture.each().map(at_host).collect()
+            picture.all_hosts().map(at_host).collect()
         } else {
             Vec::new()
         };
         let (values, keys) = (values.unwrap_or_default(), keys.unwrap_or_default());
-        Self { talks: exchanges, values, keys, restarts }
+        Self { exchanges, values, keys, restarts }
     }
 }
 
@@ -265,7 +265,7 @@ pub struct CommandExchange {
     /// The server that received the command.
     pub host: HostIdx,
     /// The command.
-    pub words: Vec<String>,
+    pub args: Vec<String>,
     /// When it was typed.
     pub asked_at: Instant,
     /// The answer, once it is there.
@@ -279,22 +279,22 @@ impl CommandExchange {
     #[must_use]
     pub fn is_admin(&self) -> bool {
         let is = |at: usize, name: &str| {
-            self.words.get(at).is_some_and(|word| word.eq_ignore_ascii_case(name))
+            self.args.get(at).is_some_and(|word| word.eq_ignore_ascii_case(name))
         };
         is(0, "MIGRATE") || (is(0, "CLUSTER") && !is(1, "SLOTS"))
     }
 
     /// If the reply is a redirection: whether it is ASK, and the target port.
     #[must_use]
-    pub fn redirected(&self) -> Option<(bool, u16)> {
-        redirected(self.answer.as_deref()?)
+    pub fn redirection(&self) -> Option<(bool, u16)> {
+        parse_redirection(self.answer.as_deref()?)
     }
 }
 
 /// Parses a redirection such as `(error) MOVED 12182 127.0.0.1:7002`. Returns whether it is ASK,
 /// and the port.
 #[must_use]
-pub fn redirected(answer: &str) -> Option<(bool, u16)> {
+pub fn parse_redirection(answer: &str) -> Option<(bool, u16)> {
     let mut words = answer.strip_prefix("(error) ")?.split(' ');
     let is_ask = match words.next()? {
         "MOVED" => false,
@@ -307,14 +307,14 @@ pub fn redirected(answer: &str) -> Option<(bool, u16)> {
 
 /// The commands that were typed after `since`, with the replies so far.
 #[must_use]
-pub fn talks(past: &[Record], since: Instant) -> Vec<CommandExchange> {
+pub fn command_exchanges(past: &[Record], since: Instant) -> Vec<CommandExchange> {
     let mut exchanges: Vec<CommandExchange> = Vec::new();
     for record in &past[past.partition_point(|record| record.at <= since)..] {
         match &record.what {
             What::Did(Action::Command(host, words)) => {
                 exchanges.push(CommandExchange {
                     host: *host,
-                    words: words.clone(),
+                    args: words.clone(),
                     asked_at: record.at,
                     answer: None,
                     answered_at: None,

@@ -13,7 +13,7 @@ const LINES_MAX: usize = 240;
 
 /// A message on the strip; `x` in thousandths of the window.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Slant {
+pub struct MessageLine {
     /// The message type.
     pub kind: FlightKind,
     /// The sender's lane.
@@ -32,7 +32,7 @@ pub struct Slant {
 
 /// A stretch of a lane during which its process was down or stopped.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Gap {
+pub struct Downtime {
     /// The lane.
     pub lane: usize,
     /// The start.
@@ -49,9 +49,9 @@ pub struct Strip {
     /// The present.
     pub now_x: i32,
     /// Messages.
-    pub slants: Vec<Slant>,
+    pub lines: Vec<MessageLine>,
     /// Down times.
-    pub gaps: Vec<Gap>,
+    pub downtimes: Vec<Downtime>,
     /// Decisions.
     pub marks: Vec<(usize, i32, Mark)>,
 }
@@ -66,15 +66,15 @@ pub fn build(history: &History, now: Instant, lanes: usize, (from, to): (u64, u6
     let hops = history.hops();
     let first = hops.partition_point(|h| h.sent_at < from.minus_ms(1000));
     let last = hops.partition_point(|h| h.sent_at <= to);
-    let mut slants: Vec<Slant> = hops[first..last.max(first)]
+    let mut slants: Vec<MessageLine> = hops[first..last.max(first)]
         .iter()
         .rev()
         .filter(|hop| match hop.end {
-            Some((_, _, HopEnd::Carrying)) => hop.kind != FlightKind::Replication,
-            Some((_, _, HopEnd::Plain | HopEnd::Lost)) | None => is_foreground(hop.kind),
+            Some((_, _, HopEnd::CausedDecision)) => hop.kind != FlightKind::Replication,
+            Some((_, _, HopEnd::Delivered | HopEnd::Lost)) | None => is_foreground(hop.kind),
         })
         .take(LINES_MAX)
-        .map(|hop| Slant {
+        .map(|hop| MessageLine {
             kind: hop.kind,
             from: lane(hop.from),
             to: lane(hop.to),
@@ -91,7 +91,7 @@ pub fn build(history: &History, now: Instant, lanes: usize, (from, to): (u64, u6
         .filter(|m| m.at >= from && m.at <= to)
         .filter_map(|m| m.host.map(|h| (lane(h), x(m.at), *m)))
         .collect();
-    Strip { now_x: x(now), slants, gaps: gaps(history, now, lanes, &x), marks }
+    Strip { now_x: x(now), lines: slants, downtimes: gaps(history, now, lanes, &x), marks }
 }
 
 pub(super) fn gaps(
@@ -99,12 +99,12 @@ pub(super) fn gaps(
     now: Instant,
     lanes: usize,
     x: &dyn Fn(Instant) -> i32,
-) -> Vec<Gap> {
+) -> Vec<Downtime> {
     let mut down: Vec<Option<(Instant, bool)>> = vec![None; lanes];
     let mut gaps = Vec::new();
     let mut close = |lane: usize, open: &mut Option<(Instant, bool)>, at: Instant| {
         if let Some((since, frozen)) = open.take() {
-            gaps.push(Gap { lane, x1: x(since).max(0), x2: x(at), frozen });
+            gaps.push(Downtime { lane, x1: x(since).max(0), x2: x(at), frozen });
         }
     };
     for record in history.until(now) {

@@ -11,7 +11,7 @@ use slotscope_core::{
 use super::{Circle, Frame, Position, Scene};
 
 /// Left, top, width, height.
-pub type Box4 = (f64, f64, f64, f64);
+pub type Rect = (f64, f64, f64, f64);
 
 /// The maximum time between typing a write and replicating it.
 const SEND_DELAY_MS: u64 = 1;
@@ -22,9 +22,9 @@ pub struct Machine {
     /// The server on the machine.
     pub host: HostIdx,
     /// The machine's outline.
-    pub edge: Box4,
+    pub outline: Rect,
     /// The box of the operating system.
-    pub system: Box4,
+    pub system: Rect,
 }
 
 impl Machine {
@@ -50,14 +50,14 @@ pub struct TwoMachines {
 impl TwoMachines {
     /// Whether this server is one of the two.
     #[must_use]
-    pub fn has(&self, host: HostIdx) -> bool {
+    pub fn contains(&self, host: HostIdx) -> bool {
         host == self.from.host || host == self.to.host
     }
 
     /// The label of a message between the two servers.
     #[must_use]
-    pub fn load(&self, past: &[Record], ends: Ends, sent_at: Instant) -> Option<String> {
-        load(past, (self.from.host, self.to.host), ends, sent_at)
+    pub fn payload_label(&self, past: &[Record], ends: Ends, sent_at: Instant) -> Option<String> {
+        payload_label(past, (self.from.host, self.to.host), ends, sent_at)
     }
 }
 
@@ -67,7 +67,7 @@ pub type Ends = (HostIdx, HostIdx);
 /// The label of a message between a master and its replica: the value of a write, or a tick for the
 /// acknowledgement that WAIT needs. Heartbeats have none.
 #[must_use]
-pub fn load(past: &[Record], pair: Ends, ends: Ends, sent_at: Instant) -> Option<String> {
+pub fn payload_label(past: &[Record], pair: Ends, ends: Ends, sent_at: Instant) -> Option<String> {
     let upto = past.partition_point(|record| record.at <= sent_at);
     let mut typed = past[..upto].iter().rev().filter_map(|record| match &record.what {
         What::Did(Action::Command(host, args)) if *host == pair.0 => {
@@ -113,10 +113,10 @@ pub fn arrange(scene: &mut Scene, (from, to): (u16, u16), has_machines: bool) {
     for (machine, x) in [(from, process_x(&frame)), (to, width - process_x(&frame))] {
         if let Some(node) = scene.nodes.get_mut(usize::from(machine.host.0)) {
             // Captions go below the server.
-            node.place = Position { x, y, r: frame.master, angle: 0.0, circle: Circle::Inner };
+            node.position = Position { x, y, r: frame.master, angle: 0.0, circle: Circle::Inner };
         }
     }
-    scene.apart = Some(TwoMachines { from, to, has_machines });
+    scene.two_machines = Some(TwoMachines { from, to, has_machines });
 }
 
 /// The x coordinate of the left process.
@@ -132,10 +132,10 @@ fn machine(frame: &Frame, host: HostIdx, side: impl Fn(f64, f64) -> (f64, f64)) 
     let place = |(x, width): (f64, f64), up: f64, down: f64| (x, y - up, width, up + down);
     Machine {
         host,
-        edge: place(
+        outline: place(
             side(left, inner + system + r * 0.2 - left),
             r * 2.1,
-            r * 1.4 + frame.text * 1.9,
+            r * 1.4 + frame.font_size * 1.9,
         ),
         system: place(side(inner, system), r * 0.85, r * 0.85),
     }
@@ -147,7 +147,7 @@ mod tests {
 
     use super::*;
     use crate::{
-        scene::layout::{DESK, PHONE, PROJECTOR},
+        scene::layout::{DESKTOP, PHONE, PROJECTOR},
         source::sim::{Sim, lab_plan},
     };
 
@@ -156,17 +156,17 @@ mod tests {
     fn the_wire_has_room() {
         let mut sim = Sim::new(lab_plan(7)).unwrap();
         let picture = sim.picture();
-        for frame in [&DESK, &PHONE, &PROJECTOR] {
+        for frame in [&DESKTOP, &PHONE, &PROJECTOR] {
             let mut scene = super::super::build(&picture, sim.history(), None, frame);
             arrange(&mut scene, (7002, 7005), true);
-            let machines = scene.apart.unwrap();
-            let (left, right) = (machines.from.edge, machines.to.edge);
+            let machines = scene.two_machines.unwrap();
+            let (left, right) = (machines.from.outline, machines.to.outline);
             let wire = right.0 - left.0 - left.2;
             assert!(left.0 >= 0.0 && wire > frame.size.0 * 0.1, "{wire}");
             assert!((right.0 + right.2 - (frame.size.0 - left.0)).abs() < 0.01);
-            assert!(left.1 > 0.0 && left.1 + left.3 < frame.foot.0 - 60.0, "{left:?}");
+            assert!(left.1 > 0.0 && left.1 + left.3 < frame.app_row.0 - 60.0, "{left:?}");
             let outbox = machines.from.outbox();
-            assert!(outbox.0 > scene.by_port(7002).unwrap().place.x + frame.master);
+            assert!(outbox.0 > scene.by_port(7002).unwrap().position.x + frame.master);
         }
     }
 
@@ -178,12 +178,13 @@ mod tests {
         sim.act(Action::Command(HostIdx(2), ["SET", "foo", "v2"].map(String::from).to_vec()));
         sim.advance(Instant::from_millis(6500), || true);
         let picture = sim.picture();
-        let mut scene = super::super::build(&picture, sim.history(), None, &DESK);
+        let mut scene = super::super::build(&picture, sim.history(), None, &DESKTOP);
         arrange(&mut scene, (7002, 7005), true);
-        let machines = scene.apart.unwrap();
+        let machines = scene.two_machines.unwrap();
         let past = sim.history().until(picture.now);
         let hops = sim.history().hops_since(0).iter();
-        let loads = hops.filter_map(|hop| machines.load(past, (hop.from, hop.to), hop.sent_at));
+        let loads =
+            hops.filter_map(|hop| machines.payload_label(past, (hop.from, hop.to), hop.sent_at));
         assert_eq!(loads.collect::<Vec<_>>(), ["v2"]);
     }
 }

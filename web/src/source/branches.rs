@@ -19,17 +19,17 @@ pub struct Origin {
     /// An ID that is unique in this page.
     pub id: u32,
     /// The time at which it forked. The first action from then on names the branch.
-    pub parted: Instant,
+    pub forked_at: Instant,
     /// The number of actions before the fork, if known. The time is not enough, because actions can
     /// share it.
     pub shared: usize,
     /// The action that this branch omits, if any. It then names the branch.
-    pub without: Option<Action>,
+    pub omitted: Option<Action>,
 }
 
 impl Origin {
     const fn at(id: u32, forked_at: Instant) -> Self {
-        Self { id, parted: forked_at, shared: 0, without: None }
+        Self { id, forked_at, shared: 0, omitted: None }
     }
 }
 
@@ -48,7 +48,7 @@ pub struct Branch {
 #[derive(Debug, Default)]
 pub struct Branches {
     /// The origin of the current branch.
-    pub here: Origin,
+    pub current: Origin,
     /// The inactive branches, oldest first.
     pub others: Vec<Branch>,
     last_id: u32,
@@ -61,9 +61,9 @@ impl Branches {
     pub fn act(&mut self, sim: &mut Sim, action: Action) {
         // A read-only action does not fork.
         if !action.is_deed() {
-            return sim.ask(action);
+            return sim.query(action);
         }
-        if sim.has_future() && !sim.has_just_parted() {
+        if sim.has_future() && !sim.has_just_forked() {
             self.fork(sim, sim.end());
         }
         self.undone = None;
@@ -76,21 +76,21 @@ impl Branches {
         self.last_id += 1;
         let shared = sim.world().journal().partition_point(|entry| entry.at <= forked_at);
         let here = Origin { shared, ..Origin::at(self.last_id, forked_at) };
-        let origin = core::mem::replace(&mut self.here, here);
+        let origin = core::mem::replace(&mut self.current, here);
         self.keep(Branch { origin, sim: sim.clone(), left_at });
     }
 
     /// Switches to a new run. The old run is kept if the user changed it after its first `known`
     /// actions.
     pub fn set_aside(&mut self, old: Sim, known: usize) {
-        let origin = core::mem::take(&mut self.here);
+        let origin = core::mem::take(&mut self.current);
         let journal = old.world().journal();
         if journal.iter().skip(known).any(|entry| entry.action.is_deed()) {
             let left_at = old.now();
             self.keep(Branch { origin, sim: old, left_at });
         }
         self.last_id += 1;
-        self.here = Origin::at(self.last_id, Instant::ZERO);
+        self.current = Origin::at(self.last_id, Instant::ZERO);
         self.undone = None;
     }
 
@@ -103,14 +103,14 @@ impl Branches {
     }
 
     /// Switches to a branch, at the time at which it was left. Returns whether it exists.
-    pub fn go_to(&mut self, id: u32, sim: &mut Sim) -> bool {
+    pub fn switch_to(&mut self, id: u32, sim: &mut Sim) -> bool {
         let Some(at) = self.others.iter().position(|branch| branch.origin.id == id) else {
             return false;
         };
         let branch = &mut self.others[at];
         let left_at = core::mem::replace(&mut branch.left_at, sim.now());
         core::mem::swap(&mut branch.sim, sim);
-        core::mem::swap(&mut branch.origin, &mut self.here);
+        core::mem::swap(&mut branch.origin, &mut self.current);
         self.others.sort_by_key(|branch| branch.origin.id);
         sim.seek(left_at);
         true
@@ -119,7 +119,7 @@ impl Branches {
     /// Forks just before the last change to the cluster, and drops that change.
     pub fn undo(&mut self, sim: &mut Sim) -> bool {
         let Some(changed_at) = last_change(sim.world().journal(), sim.now()) else { return false };
-        let undone_id = self.here.id;
+        let undone_id = self.current.id;
         let left_at = sim.now();
         sim.seek(Instant::from_micros(changed_at.as_micros().saturating_sub(1)));
         self.fork(sim, left_at);
@@ -133,18 +133,18 @@ impl Branches {
         let previous = (sim.clone(), sim.now());
         sim.change(change);
         self.fork(&previous.0, previous.1);
-        self.here.parted = sim.now();
+        self.current.forked_at = sim.now();
         // The change may precede later actions, so their count does not apply.
-        self.here.shared = 0;
+        self.current.shared = 0;
         self.undone = None;
         if let Change::Without(entry) = change {
-            self.here.without = Some(entry.action.clone());
+            self.current.omitted = Some(entry.action.clone());
         }
     }
 
     /// Returns to the branch that the last undo left.
     pub fn redo(&mut self, sim: &mut Sim) -> bool {
-        self.undone.take().is_some_and(|id| self.go_to(id, sim))
+        self.undone.take().is_some_and(|id| self.switch_to(id, sim))
     }
 
     /// Whether there is something to redo.
@@ -164,7 +164,7 @@ impl Branches {
     pub fn all<'s>(&'s self, sim: &'s Sim) -> Vec<(Origin, &'s Sim)> {
         let others = self.others.iter().map(|branch| (branch.origin.clone(), &branch.sim));
         let others = others.filter(|(origin, _)| Some(origin.id) != self.undone);
-        let mut all: Vec<(Origin, &Sim)> = others.chain([(self.here.clone(), sim)]).collect();
+        let mut all: Vec<(Origin, &Sim)> = others.chain([(self.current.clone(), sim)]).collect();
         all.sort_by_key(|(origin, _)| origin.id);
         all
     }
@@ -179,7 +179,7 @@ impl Branches {
 
 /// The time at which two runs of one plan diverge.
 #[must_use]
-pub fn parting(a: &Sim, b: &Sim) -> Instant {
+pub fn divergence_time(a: &Sim, b: &Sim) -> Instant {
     let (a, b) = (a.world().journal(), b.world().journal());
     let shared = a.iter().zip(b).take_while(|(a, b)| a == b).count();
     let next = a.get(shared).into_iter().chain(b.get(shared));
@@ -193,7 +193,7 @@ const GOSSIP_PREFIXES: [&str; 6] =
 /// Finds the first node whose decisions differ between two runs since a time, ignoring their
 /// timing. Returns its differing decision in each run, where there is one.
 #[must_use]
-pub fn first_otherwise<'h>(
+pub fn first_difference<'h>(
     (a, b): (&'h History, &'h History),
     since: Instant,
     now: Instant,
@@ -214,7 +214,7 @@ pub fn first_otherwise<'h>(
         .collect()
     };
     let mut hosts: Vec<HostIdx> = Vec::new();
-    for host in a.items().iter().filter_map(|record| record.host) {
+    for host in a.records().iter().filter_map(|record| record.host) {
         if !hosts.contains(&host) {
             hosts.push(host);
         }
@@ -256,10 +256,10 @@ mod tests {
         sim.seek(at(15_000));
         let after = sim.world().digest();
         let first = branches.others[0].origin.id;
-        let second = branches.here.id;
-        assert!(branches.go_to(first, &mut sim));
+        let second = branches.current.id;
+        assert!(branches.switch_to(first, &mut sim));
         assert_eq!((sim.now(), sim.world().digest()), (at(12_000), before));
-        assert!(branches.go_to(second, &mut sim));
+        assert!(branches.switch_to(second, &mut sim));
         assert_eq!((sim.now(), sim.world().digest()), (at(15_000), after));
     }
 

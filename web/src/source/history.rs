@@ -51,9 +51,9 @@ pub struct Hop {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum HopEnd {
     /// It arrived and changed nothing.
-    Plain,
+    Delivered,
     /// It arrived and led to a decision.
-    Carrying,
+    CausedDecision,
     /// It was lost in transit.
     Lost,
 }
@@ -86,7 +86,7 @@ pub enum MarkKind {
     /// A node follows another master now.
     Demoted,
     /// An invariant was violated.
-    Broken,
+    Violation,
 }
 
 impl MarkKind {
@@ -106,7 +106,7 @@ impl MarkKind {
             Self::Client => "client",
             Self::Lost => "lost",
             Self::Demoted => "demoted",
-            Self::Broken => "broken",
+            Self::Violation => "broken",
         }
     }
 }
@@ -114,7 +114,7 @@ impl MarkKind {
 impl MarkKind {
     /// Whether marks of this kind are key events, at which navigation stops.
     #[must_use]
-    pub const fn is_news(self) -> bool {
+    pub const fn is_key_event(self) -> bool {
         match self {
             Self::Action
             | Self::Pfail
@@ -124,14 +124,14 @@ impl MarkKind {
             | Self::Client
             | Self::Lost
             | Self::Demoted
-            | Self::Broken => true,
+            | Self::Violation => true,
             Self::Process | Self::Election | Self::Vote | Self::Epoch => false,
         }
     }
 
     /// The priority among simultaneous marks. The highest is shown.
     #[must_use]
-    pub const fn weight(self) -> u8 {
+    pub const fn priority(self) -> u8 {
         match self {
             Self::Client | Self::Process => 0,
             Self::Serving => 1,
@@ -144,7 +144,7 @@ impl MarkKind {
             Self::Vote => 8,
             Self::Fail => 9,
             Self::Elected => 10,
-            Self::Broken => 11,
+            Self::Violation => 11,
         }
     }
 }
@@ -161,15 +161,15 @@ pub struct Mark {
     /// The host on which it happened.
     pub host: Option<HostIdx>,
     /// Whether it is a key event.
-    pub is_news: bool,
+    pub is_key_event: bool,
     /// For a suspicion, the suspected node.
-    pub about: Option<NodeId>,
+    pub suspect: Option<NodeId>,
 }
 
 /// The stored records of a run.
 #[derive(Clone, Debug, Default)]
 pub struct History {
-    items: Vec<Record>,
+    records: Vec<Record>,
     hops: Vec<Hop>,
     in_flight: BTreeMap<u64, usize>,
     marks: Vec<Mark>,
@@ -194,33 +194,33 @@ impl History {
 
     /// Records other than messages, oldest first; those ahead of the present included.
     #[must_use]
-    pub fn items(&self) -> &[Record] {
-        &self.items
+    pub fn records(&self) -> &[Record] {
+        &self.records
     }
 
     /// Records other than messages up to `now`.
     #[must_use]
     pub fn until(&self, now: Instant) -> &[Record] {
-        &self.items[..self.items.partition_point(|r| r.at <= now)]
+        &self.records[..self.records.partition_point(|r| r.at <= now)]
     }
 
     /// The record with this number, unless it was a message.
     #[must_use]
-    pub fn item(&self, seq: u64) -> Option<&Record> {
-        let at = self.items.partition_point(|r| r.seq < seq);
-        self.items.get(at).filter(|r| r.seq == seq)
+    pub fn record(&self, seq: u64) -> Option<&Record> {
+        let at = self.records.partition_point(|r| r.seq < seq);
+        self.records.get(at).filter(|r| r.seq == seq)
     }
 
     /// The decision with this number, or the one that printed the log line with this number.
     #[must_use]
     pub fn decision(&self, seq: u64) -> Option<(&Record, &Reason)> {
-        let at = self.items.partition_point(|r| r.seq < seq);
-        let record = self.items.get(at).filter(|r| r.seq == seq)?;
+        let at = self.records.partition_point(|r| r.seq < seq);
+        let record = self.records.get(at).filter(|r| r.seq == seq)?;
         let What::Log { line, .. } = &record.what else {
             return as_decision(record);
         };
         // A log line can lag its decision by two disk writes: one in progress, then its own.
-        let near = self.items[..at].iter().rev().take_while(|r| record.at.ms_since(r.at) <= 1);
+        let near = self.records[..at].iter().rev().take_while(|r| record.at.ms_since(r.at) <= 1);
         near.filter(|r| r.host == record.host)
             .filter_map(as_decision)
             .find(|(_, reason)| reason.is_told_by(line))
@@ -228,9 +228,9 @@ impl History {
 
     /// The log line of this decision. Its text depends on the emulated version.
     #[must_use]
-    pub fn printed(&self, decision: &Record) -> Option<&String> {
+    pub fn log_line(&self, decision: &Record) -> Option<&String> {
         let (_, reason) = as_decision(decision)?;
-        let after = &self.items[self.items.partition_point(|r| r.seq < decision.seq)..];
+        let after = &self.records[self.records.partition_point(|r| r.seq < decision.seq)..];
         let near = after.iter().take_while(|r| r.at.ms_since(decision.at) <= 1);
         near.filter(|r| r.host == decision.host).find_map(|r| match &r.what {
             What::Log { line, .. } if reason.is_told_by(line) => Some(line),
@@ -284,21 +284,21 @@ impl History {
 
     /// The first known key event after `now`.
     #[must_use]
-    pub fn news_after(&self, now: Instant) -> Option<Mark> {
-        self.news().into_iter().find(|mark| mark.at > now)
+    pub fn key_event_after(&self, now: Instant) -> Option<Mark> {
+        self.key_events().into_iter().find(|mark| mark.at > now)
     }
 
     /// The last key event before `now`.
     #[must_use]
-    pub fn news_before(&self, now: Instant) -> Option<Mark> {
-        self.news().into_iter().rev().find(|mark| mark.at < now)
+    pub fn key_event_before(&self, now: Instant) -> Option<Mark> {
+        self.key_events().into_iter().rev().find(|mark| mark.at < now)
     }
 
     /// The key events. Marks at nearly the same time, and repeated marks of one kind, are merged.
     #[must_use]
-    pub fn news(&self) -> Vec<Mark> {
+    pub fn key_events(&self) -> Vec<Mark> {
         let mut events: Vec<Mark> = Vec::new();
-        let mut marks = self.marks.iter().filter(|mark| mark.is_news).peekable();
+        let mut marks = self.marks.iter().filter(|mark| mark.is_key_event).peekable();
         // Skip the marks of servers that start serving after boot.
         while marks.next_if(|mark| mark.kind == MarkKind::Serving).is_some() {}
         for mark in marks {
@@ -309,10 +309,10 @@ impl History {
             let since = mark.at.ms_since(last.at);
             let is_action = last.kind == MarkKind::Action || mark.kind == MarkKind::Action;
             if since < MERGE_MS && !is_action && last.kind != MarkKind::Election {
-                if mark.kind.weight() > last.kind.weight() {
+                if mark.kind.priority() > last.kind.priority() {
                     *last = *mark;
                 }
-            } else if (last.kind, last.about) != (mark.kind, mark.about)
+            } else if (last.kind, last.suspect) != (mark.kind, mark.suspect)
                 || mark.kind == MarkKind::Action
                 || since >= OUTAGE_GAP_MS
             {
@@ -330,7 +330,7 @@ impl History {
     }
 
     /// Adds the records that are new. `is_voter` returns whether a host is a voting master.
-    pub fn absorb(&mut self, records: &[Record], is_voter: impl Fn(HostIdx) -> bool) {
+    pub fn extend(&mut self, records: &[Record], is_voter: impl Fn(HostIdx) -> bool) {
         for record in records {
             if record.seq < self.next_seq {
                 continue;
@@ -360,7 +360,7 @@ impl History {
                 });
             }
             What::Arrived { flight, carrying } => {
-                let how = if *carrying { HopEnd::Carrying } else { HopEnd::Plain };
+                let how = if *carrying { HopEnd::CausedDecision } else { HopEnd::Delivered };
                 self.end_flight(*flight, record, how);
             }
             What::Lost { flight } => self.end_flight(*flight, record, HopEnd::Lost),
@@ -378,14 +378,21 @@ impl History {
                     // A replica's suspicion does not count towards FAIL.
                     let counts = kind != MarkKind::Pfail || host.is_some_and(is_voter);
                     let asks = matches!(record.what, What::Decided(Reason::VotesAsked { .. }));
-                    let is_news = kind.is_news() && counts || asks;
+                    let is_news = kind.is_key_event() && counts || asks;
                     let about = match &record.what {
                         What::Decided(Reason::Suspected { about, .. }) => Some(*about),
                         _ => None,
                     };
-                    self.marks.push(Mark { seq, at, kind, host, is_news, about });
+                    self.marks.push(Mark {
+                        seq,
+                        at,
+                        kind,
+                        host,
+                        is_key_event: is_news,
+                        suspect: about,
+                    });
                 }
-                self.items.push(record.clone());
+                self.records.push(record.clone());
             }
         }
     }
@@ -401,7 +408,7 @@ impl History {
         match &record.what {
             What::Did(action) => action.is_deed().then_some(MarkKind::Action),
             What::Decided(reason) => mark::from_reason(reason),
-            What::Violation(..) => Some(MarkKind::Broken),
+            What::Violation(..) => Some(MarkKind::Violation),
             What::Client { client, event } => {
                 self.client_mark_kind(usize::from(*client), event, record.at)
             }
@@ -461,12 +468,12 @@ impl History {
     }
 
     /// Drops all records from `seq` on, because a new branch starts.
-    pub fn forget_from(&mut self, seq: u64, now: Instant) {
+    pub fn truncate(&mut self, seq: u64, now: Instant) {
         if seq >= self.next_seq {
             return;
         }
         self.next_seq = seq;
-        self.items.retain(|r| r.seq < seq);
+        self.records.retain(|r| r.seq < seq);
         self.marks.retain(|m| m.seq < seq);
         self.hops.retain(|h| h.seq < seq);
         self.instants.retain(|t| *t <= now);
@@ -491,8 +498,8 @@ impl History {
                 self.in_flight.insert(hop.flight, i);
             }
         }
-        if self.items.len() > ITEMS_MAX {
-            self.items.drain(..ITEMS_MAX / 4);
+        if self.records.len() > ITEMS_MAX {
+            self.records.drain(..ITEMS_MAX / 4);
         }
     }
 }
@@ -534,10 +541,10 @@ mod tests {
             record(2, 9, What::Did(Action::Kill(HostIdx(2)))),
         ];
         let mut history = History::default();
-        history.absorb(&run, |_| true);
-        history.absorb(&run, |_| true);
+        history.extend(&run, |_| true);
+        history.extend(&run, |_| true);
         assert_eq!(history.hops().len(), 1);
-        assert_eq!(history.items().len(), 1);
+        assert_eq!(history.records().len(), 1);
         assert_eq!(history.marks().len(), 1);
         assert_eq!(history.end(), Instant::from_millis(9));
         assert_eq!(history.instant_before(Instant::from_millis(9)), Some(Instant::from_millis(6)));
@@ -548,7 +555,7 @@ mod tests {
     #[test]
     fn truncating_reopens_messages_in_flight() {
         let mut history = History::default();
-        history.absorb(
+        history.extend(
             &[
                 sent(0, 1, 7),
                 record(1, 6, What::Arrived { flight: 7, carrying: false }),
@@ -556,11 +563,11 @@ mod tests {
             ],
             |_| true,
         );
-        history.forget_from(1, Instant::from_millis(3));
+        history.truncate(1, Instant::from_millis(3));
         assert_eq!(history.next_seq(), 1);
         assert!(history.marks().is_empty());
         assert_eq!(history.hops()[0].end, None);
-        history.absorb(&[record(1, 6, What::Lost { flight: 7 })], |_| true);
+        history.extend(&[record(1, 6, What::Lost { flight: 7 })], |_| true);
         assert_eq!(history.hops()[0].end, Some((1, Instant::from_millis(6), HopEnd::Lost)));
     }
 }

@@ -22,7 +22,7 @@ pub enum WriteState {
     /// It failed with this error.
     Failed(String),
     /// It was acknowledged.
-    Confirmed,
+    Acked,
     /// It was acknowledged, but a read did not find it.
     Lost {
         /// The time of that read.
@@ -37,7 +37,7 @@ impl WriteState {
         match self {
             Self::Sent => "sent",
             Self::Failed(_) => "failed",
-            Self::Confirmed => "confirmed",
+            Self::Acked => "confirmed",
             Self::Lost { .. } => "lost",
         }
     }
@@ -59,24 +59,24 @@ pub struct Write {
     /// When it was sent.
     pub sent: Instant,
     /// When it was acknowledged.
-    pub confirmed: Option<Instant>,
+    pub acked_at: Option<Instant>,
     /// The time and host of its first replication.
-    pub copied: Option<(Instant, HostIdx)>,
+    pub replicated: Option<(Instant, HostIdx)>,
     /// Its current state.
-    pub fate: WriteState,
+    pub state: WriteState,
 }
 
 /// Why a write became unrecoverable.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LossCause {
     /// Its server died without persistence, before replicating it.
-    Ended(HostIdx),
+    Died(HostIdx),
     /// The first server was replaced by the second, which never had the write.
     Replaced(HostIdx, HostIdx),
     /// The first server acknowledged it after the second had taken over.
-    TooLate(HostIdx, HostIdx),
+    StaleMaster(HostIdx, HostIdx),
     /// Its server restarted empty, and the replicas synced from it.
-    Empty(HostIdx),
+    RestartedEmpty(HostIdx),
 }
 
 /// The applications' writes up to `now`: first all lost ones, then the others among the newest
@@ -102,31 +102,31 @@ pub fn writes(history: &History, now: Instant, limit: usize) -> Vec<Write> {
                     slot: *slot,
                     to: *to,
                     sent: at,
-                    confirmed: None,
-                    copied: None,
-                    fate: WriteState::Sent,
+                    acked_at: None,
+                    replicated: None,
+                    state: WriteState::Sent,
                 };
                 found.insert((write.number, app), write);
             }
             ClientEvent::Moved { write, to } => update(write, &mut |write| write.to = *to),
             ClientEvent::Acked { write } => update(write, &mut |write| {
-                (write.confirmed, write.fate) = (Some(at), WriteState::Confirmed);
+                (write.acked_at, write.state) = (Some(at), WriteState::Acked);
             }),
             ClientEvent::Copied { write, to } => update(write, &mut |write| {
-                write.copied.get_or_insert((at, *to));
+                write.replicated.get_or_insert((at, *to));
             }),
             ClientEvent::Error { write, text } => {
-                update(write, &mut |write| write.fate = WriteState::Failed(text.clone()));
+                update(write, &mut |write| write.state = WriteState::Failed(text.clone()));
             }
             ClientEvent::LostWrite { write, .. } => {
-                update(write, &mut |write| write.fate = WriteState::Lost { seen: at });
+                update(write, &mut |write| write.state = WriteState::Lost { seen: at });
             }
             ClientEvent::MapLoaded(_) | ClientEvent::Stale { .. } => {}
         }
     }
     let mut writes: Vec<Write> = found.into_values().collect();
     writes.sort_by_key(|write| core::cmp::Reverse((write.sent, write.app)));
-    let is_lost = |write: &Write| matches!(write.fate, WriteState::Lost { .. });
+    let is_lost = |write: &Write| matches!(write.state, WriteState::Lost { .. });
     let mut left = limit;
     writes.retain(|write| {
         let shown = left > 0 || is_lost(write);
@@ -144,9 +144,9 @@ pub fn loss_cause(
     picture: &Picture,
     write: &Write,
 ) -> Option<(Instant, u64, LossCause)> {
-    let confirmed = write.confirmed?;
+    let confirmed = write.acked_at?;
     let mut replaced: Option<(Instant, u64, HostIdx)> = None;
-    for record in history.items() {
+    for record in history.records() {
         match &record.what {
             What::Decided(
                 Reason::Elected { replaced: old, .. }
@@ -159,40 +159,43 @@ pub fn loss_cause(
                 let Some(new) = record.host else { continue };
                 if record.at <= confirmed {
                     replaced = Some((record.at, record.seq, new));
-                } else if write.copied.is_none_or(|(at, to)| at > record.at || to != new) {
+                } else if write.replicated.is_none_or(|(at, to)| at > record.at || to != new) {
                     return Some((record.at, record.seq, LossCause::Replaced(write.to, new)));
                 }
             }
             What::Process { up: true } if record.host == Some(write.to) => replaced = None,
             What::Process { up: false }
                 if record.host == Some(write.to)
-                    && !picture.keeps
+                    && !picture.is_persistent
                     && record.at >= confirmed.minus_ms(1000)
-                    && write.copied.is_none_or(|(at, _)| at > record.at) =>
+                    && write.replicated.is_none_or(|(at, _)| at > record.at) =>
             {
-                return Some((record.at, record.seq, LossCause::Ended(write.to)));
+                return Some((record.at, record.seq, LossCause::Died(write.to)));
             }
             _ => {}
         }
         if record.at > confirmed
             && let Some((_, seq, new)) = replaced
         {
-            return Some((confirmed, seq, LossCause::TooLate(write.to, new)));
+            return Some((confirmed, seq, LossCause::StaleMaster(write.to, new)));
         }
     }
-    let restart = history.items().iter().find(|record| {
+    let restart = history.records().iter().find(|record| {
         record.at > confirmed
             && record.host == Some(write.to)
             && matches!(record.what, What::Process { up: true })
     });
-    restart.map(|record| (record.at, record.seq, LossCause::Empty(write.to)))
+    restart.map(|record| (record.at, record.seq, LossCause::RestartedEmpty(write.to)))
 }
 
 /// The last network fault of the write's server before the acknowledgement. It explains why the
 /// write was not replicated.
 #[must_use]
-pub fn trouble<'h>(history: &'h History, write: &Write) -> Option<(Instant, &'h Action)> {
-    let past = history.until(write.confirmed?).iter().rev();
+pub fn last_network_fault<'h>(
+    history: &'h History,
+    write: &Write,
+) -> Option<(Instant, &'h Action)> {
+    let past = history.until(write.acked_at?).iter().rev();
     let done = past.filter_map(|record| match &record.what {
         What::Did(action) => Some((record.at, action)),
         _ => None,
@@ -231,10 +234,10 @@ mod tests {
         sim.seek(Instant::from_millis(30_000));
         let lost = sim.world().ledger(0).unwrap().lost;
         assert!(lost > 0, "nothing was lost");
-        let (history, picture) = (sim.history(), Picture::of(sim.world()));
+        let (history, picture) = (sim.history(), Picture::from_world(sim.world()));
         let writes = writes(history, sim.now(), 10);
         let lost_writes: Vec<&Write> =
-            writes.iter().filter(|write| matches!(write.fate, WriteState::Lost { .. })).collect();
+            writes.iter().filter(|write| matches!(write.state, WriteState::Lost { .. })).collect();
         assert_eq!(lost_writes.len() as u64, lost);
         for write in lost_writes {
             let (at, _, loss_cause) = loss_cause(history, &picture, write).unwrap();

@@ -38,23 +38,23 @@ pub struct Run {
     pub journal: Vec<TimedAction>,
     /// The moment to show.
     pub at: Instant,
-    /// The result of [`seen`] at that moment. The earliest links lack it.
+    /// The result of [`fingerprint`] at that moment. The earliest links lack it.
     #[serde(skip)]
-    pub seen: Option<u32>,
+    pub fingerprint: Option<u32>,
     /// The other branches.
     #[serde(skip)]
-    pub others: Vec<Future>,
+    pub branches: Vec<LinkedBranch>,
 }
 
 /// Another branch of a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Future {
+pub struct LinkedBranch {
     /// Its plan, if that differs from the run's.
     pub plan: Option<Plan>,
     /// All of its actions, including the shared ones.
     pub journal: Vec<TimedAction>,
     /// The time at which it forked.
-    pub parted: Instant,
+    pub forked_at: Instant,
     /// The moment at which it was left.
     pub left_at: Instant,
 }
@@ -65,9 +65,9 @@ type EncodedBranch = (Option<Plan>, u32, Vec<TimedAction>, u64, u64);
 
 /// The result of decoding a link.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Opened {
+pub enum DecodedLink {
     /// The complete run.
-    Whole(Run),
+    Complete(Run),
     /// The link was truncated or edited. This is the readable part.
     Partial(Run),
     /// The link was made by another version of the page.
@@ -78,18 +78,18 @@ pub enum Opened {
 
 /// Encodes a run.
 #[must_use]
-pub fn pack(run: &Run) -> String {
+pub fn encode(run: &Run) -> String {
     let mut body = Vec::new();
     put_section(&mut body, &run.plan);
     put_varint(&mut body, run.at.as_micros());
     for action in &run.journal {
         put_section(&mut body, action);
     }
-    for other in &run.others {
+    for other in &run.branches {
         let shared = run.journal.iter().zip(&other.journal).take_while(|(a, b)| a == b).count();
         let own = other.journal[shared..].to_vec();
         let shared = u32::try_from(shared).unwrap_or(0);
-        let (forked_at, left_at) = (other.parted.as_micros(), other.left_at.as_micros());
+        let (forked_at, left_at) = (other.forked_at.as_micros(), other.left_at.as_micros());
         body.push(0);
         put_section(&mut body, &(&other.plan, shared, own, forked_at, left_at));
     }
@@ -97,7 +97,7 @@ pub fn pack(run: &Run) -> String {
     bytes.append(&mut body);
     let mut text = String::from(VERSION);
     text.push_str(&base64::encode(&bytes));
-    if let Some(seen) = run.seen {
+    if let Some(seen) = run.fingerprint {
         text.push('.');
         text.push_str(&base64::encode(&seen.to_be_bytes()));
     }
@@ -108,7 +108,7 @@ pub fn pack(run: &Run) -> String {
 /// applications' counters. The world's digest is not suitable, because it also changes with code
 /// changes that do not affect the run.
 #[must_use]
-pub fn seen(picture: &Picture) -> u32 {
+pub fn fingerprint(picture: &Picture) -> u32 {
     let mut facts: Vec<u64> = Vec::new();
     for view in &picture.views {
         let Some(view) = view else {
@@ -127,25 +127,25 @@ pub fn seen(picture: &Picture) -> u32 {
     checksum(&facts.into_iter().flat_map(u64::to_be_bytes).collect::<Vec<u8>>())
 }
 
-/// Decodes the output of [`pack`], as far as it is intact.
+/// Decodes the output of [`encode`], as far as it is intact.
 #[must_use]
-pub fn open(text: &str) -> Opened {
+pub fn decode(text: &str) -> DecodedLink {
     let mut chars = text.chars();
     match chars.next() {
         Some(VERSION) => {}
-        Some(other) if other.is_ascii_alphanumeric() => return Opened::OtherVersion(other),
-        Some(_) | None => return Opened::Damaged,
+        Some(other) if other.is_ascii_alphanumeric() => return DecodedLink::OtherVersion(other),
+        Some(_) | None => return DecodedLink::Damaged,
     }
     if text.len() > TEXT_MAX {
-        return Opened::Damaged;
+        return DecodedLink::Damaged;
     }
     let (text, seen) = chars.as_str().split_once('.').unwrap_or((chars.as_str(), ""));
     let seen = base64::decode_prefix(seen).0.try_into().ok().map(u32::from_be_bytes);
     let (bytes, clean) = base64::decode_prefix(text);
-    let Some((sum, body)) = bytes.split_first_chunk::<4>() else { return Opened::Damaged };
+    let Some((sum, body)) = bytes.split_first_chunk::<4>() else { return DecodedLink::Damaged };
     let mut rest = body;
     let Some(plan) = take_section::<Plan>(&mut rest).filter(is_valid_plan) else {
-        return Opened::Damaged;
+        return DecodedLink::Damaged;
     };
     let nodes = plan.nodes.len();
     let mut is_complete = clean && checksum(body) == u32::from_be_bytes(*sum);
@@ -181,8 +181,14 @@ pub fn open(text: &str) -> Opened {
     }
     // Limit the time, because simulating a distant one would hang the page.
     let end = journal.last().map_or(Instant::ZERO, |a| a.at).plus_ms(600_000);
-    let run = Run { plan, journal, at: Instant::from_micros(at).min(end), seen, others };
-    if is_complete { Opened::Whole(run) } else { Opened::Partial(run) }
+    let run = Run {
+        plan,
+        journal,
+        at: Instant::from_micros(at).min(end),
+        fingerprint: seen,
+        branches: others,
+    };
+    if is_complete { DecodedLink::Complete(run) } else { DecodedLink::Partial(run) }
 }
 
 /// The number of hosts after these actions.
@@ -191,7 +197,11 @@ fn host_count(planned: usize, journal: &[TimedAction]) -> usize {
     planned + added
 }
 
-fn decode_branch(run: &[TimedAction], packed: EncodedBranch, machines: usize) -> Option<Future> {
+fn decode_branch(
+    run: &[TimedAction],
+    packed: EncodedBranch,
+    machines: usize,
+) -> Option<LinkedBranch> {
     let (plan, shared, own, forked_at, left_at) = packed;
     if !plan.as_ref().is_none_or(is_valid_plan) {
         return None;
@@ -204,10 +214,10 @@ fn decode_branch(run: &[TimedAction], packed: EncodedBranch, machines: usize) ->
     let in_order = journal.windows(2).all(|pair| pair[0].at <= pair[1].at);
     let end = journal.last().map_or(Instant::ZERO, |a| a.at).plus_ms(600_000);
     let left_at = Instant::from_micros(left_at).min(end);
-    (known && in_order).then_some(Future {
+    (known && in_order).then_some(LinkedBranch {
         plan,
         journal,
-        parted: Instant::from_micros(forked_at),
+        forked_at: Instant::from_micros(forked_at),
         left_at,
     })
 }
@@ -314,15 +324,15 @@ mod tests {
                 at(9500, Action::Partition(vec![vec![HostIdx(0), HostIdx(3)]])),
             ],
             at: Instant::from_millis(12_431),
-            seen: None,
-            others: Vec::new(),
+            fingerprint: None,
+            branches: Vec::new(),
         }
     }
 
     #[test]
     fn a_link_holds_the_whole_run_and_is_short() {
-        let text = pack(&run());
-        assert_eq!(open(&text), Opened::Whole(run()));
+        let text = encode(&run());
+        assert_eq!(decode(&text), DecodedLink::Complete(run()));
         assert!(text.len() < 400, "{} characters", text.len());
     }
 
@@ -347,10 +357,10 @@ mod tests {
         let mut run = run();
         // This was the last variant of `Action`, so inserting one before it changes the encoding.
         run.journal.push(TimedAction { at: run.at, action: Action::Interrupt });
-        assert_eq!(pack(&run), LINK);
-        assert_eq!(open(LINK), Opened::Whole(run.clone()));
-        run.seen = Some(7);
-        assert_eq!(open(&format!("{LINK}.AAAABw")), Opened::Whole(run));
+        assert_eq!(encode(&run), LINK);
+        assert_eq!(decode(LINK), DecodedLink::Complete(run.clone()));
+        run.fingerprint = Some(7);
+        assert_eq!(decode(&format!("{LINK}.AAAABw")), DecodedLink::Complete(run));
     }
 
     #[test]
@@ -360,33 +370,35 @@ mod tests {
         let add = TimedAction { at: Instant::from_millis(4000), action: Action::Add(7006) };
         journal.push(add);
         let at = Instant::from_millis;
-        run.others = vec![
-            Future { plan: None, journal, parted: at(3000), left_at: at(8000) },
-            Future {
+        run.branches = vec![
+            LinkedBranch { plan: None, journal, forked_at: at(3000), left_at: at(8000) },
+            LinkedBranch {
                 plan: Some(Plan::cluster(3, 2, 1)),
                 journal: Vec::new(),
-                parted: at(1000),
+                forked_at: at(1000),
                 left_at: at(1000),
             },
         ];
-        assert_eq!(open(&pack(&run)), Opened::Whole(run));
+        assert_eq!(decode(&encode(&run)), DecodedLink::Complete(run));
     }
 
     /// A truncated link decodes to a prefix of the run, never to a different run.
     #[test]
     fn a_link_that_was_cut_short_yields_its_beginning() {
         let whole = run();
-        let text = pack(&whole);
+        let text = encode(&whole);
         let mut best = None;
         for cut in 0..text.len() {
-            match open(&text[..cut]) {
-                Opened::Damaged => assert_eq!(best, None),
-                Opened::Partial(part) => {
+            match decode(&text[..cut]) {
+                DecodedLink::Damaged => assert_eq!(best, None),
+                DecodedLink::Partial(part) => {
                     assert_eq!(part.plan, whole.plan);
                     assert!(whole.journal.starts_with(&part.journal));
                     best = best.max(Some(part.journal.len()));
                 }
-                other @ (Opened::Whole(_) | Opened::OtherVersion(_)) => panic!("{cut}: {other:?}"),
+                other @ (DecodedLink::Complete(_) | DecodedLink::OtherVersion(_)) => {
+                    panic!("{cut}: {other:?}")
+                }
             }
         }
         assert_eq!(best, Some(2));
@@ -394,7 +406,7 @@ mod tests {
 
     #[test]
     fn one_changed_character_is_noticed() {
-        let text = pack(&run());
+        let text = encode(&run());
         for place in 1..text.len() {
             let mut bytes = text.clone().into_bytes();
             bytes[place] = if bytes[place] == b'A' { b'B' } else { b'A' };
@@ -404,17 +416,17 @@ mod tests {
             let changed = String::from_utf8(bytes).unwrap();
             // The last character may carry unused bits only.
             if place + 1 < text.len() {
-                assert!(!matches!(open(&changed), Opened::Whole(_)), "{place}");
+                assert!(!matches!(decode(&changed), DecodedLink::Complete(_)), "{place}");
             }
         }
     }
 
     #[test]
     fn other_versions_are_distinguished_from_garbage() {
-        assert_eq!(open("9abc"), Opened::OtherVersion('9'));
-        assert_eq!(open(""), Opened::Damaged);
-        assert_eq!(open("1%%%"), Opened::Damaged);
-        assert_eq!(open("1AAAA"), Opened::Damaged);
-        assert_eq!(open("你好"), Opened::Damaged);
+        assert_eq!(decode("9abc"), DecodedLink::OtherVersion('9'));
+        assert_eq!(decode(""), DecodedLink::Damaged);
+        assert_eq!(decode("1%%%"), DecodedLink::Damaged);
+        assert_eq!(decode("1AAAA"), DecodedLink::Damaged);
+        assert_eq!(decode("你好"), DecodedLink::Damaged);
     }
 }

@@ -30,13 +30,13 @@ pub struct Picture {
     /// The host of each node ID that some node knows.
     pub ids: BTreeMap<NodeId, HostIdx>,
     /// The host of every node ID so far. Old records may refer to forgotten IDs.
-    pub ever: BTreeMap<NodeId, HostIdx>,
+    pub all_ids: BTreeMap<NodeId, HostIdx>,
     /// Whether acknowledged writes survive a restart (`appendonly yes`).
-    pub keeps: bool,
+    pub is_persistent: bool,
     /// The applications' ledgers.
     pub ledgers: Vec<Ledger>,
     /// The groups of the network partition.
-    pub wall: Vec<Vec<HostIdx>>,
+    pub partition: Vec<Vec<HostIdx>>,
     /// Single directions that are cut.
     pub cuts: Vec<(HostIdx, HostIdx)>,
     /// When something happens next.
@@ -44,9 +44,9 @@ pub struct Picture {
     /// The descriptions of invariant violations.
     pub violations: Vec<String>,
     /// The violated invariants.
-    pub broken: Vec<Invariant>,
+    pub violated: Vec<Invariant>,
     /// The safety rule that is disabled in the core.
-    pub without: Option<String>,
+    pub disabled_guard: Option<String>,
     /// The state of the cluster manager's terminal.
     pub terminal: Terminal,
     /// The shard each machine belongs to: 0 is A.
@@ -56,7 +56,7 @@ pub struct Picture {
 impl Picture {
     /// Copies the present moment out of `world`.
     #[must_use]
-    pub fn of(world: &World) -> Self {
+    pub fn from_world(world: &World) -> Self {
         let hosts = world.hosts();
         let views: Vec<Option<Snapshot>> =
             (0..hosts.len()).map(|n| world.snapshot(host(n))).collect();
@@ -70,27 +70,27 @@ impl Picture {
         let (partition, cuts) = world.walls();
         let mut config = world.plan().config.iter();
         Self {
-            keeps: config.any(|(name, value)| name == "appendonly" && value == "yes"),
+            is_persistent: config.any(|(name, value)| name == "appendonly" && value == "yes"),
             now: world.now(),
             digest: world.digest(),
             seq: world.next_seq(),
-            wall: partition.to_vec(),
+            partition: partition.to_vec(),
             cuts: cuts.to_vec(),
             sentinels: (0..hosts.len()).map(|n| world.sentinel(host(n))).collect(),
             hosts,
             views,
             ids,
-            ever: world.names().iter().map(|(id, host)| (*id, *host)).collect(),
+            all_ids: world.names().iter().map(|(id, host)| (*id, *host)).collect(),
             ledgers,
             next_event_at: world.next_event_at(),
             violations: world.violations().to_vec(),
-            broken: Invariant::ALL
+            violated: Invariant::ALL
                 .into_iter()
                 .filter(|invariant| world.has_broken(*invariant))
                 .collect(),
-            without: without(world.plan()),
+            disabled_guard: disabled_guard(world.plan()),
             terminal: world.terminal(),
-            letters: ShardLetters::of(world.plan()).each().to_vec(),
+            letters: ShardLetters::from_plan(world.plan()).as_slice().to_vec(),
         }
     }
 
@@ -107,12 +107,12 @@ impl Picture {
     }
 
     /// The hosts that have not been removed, in the order of their creation.
-    pub fn here(&self) -> impl Iterator<Item = HostIdx> + '_ {
-        self.each().filter(|at| self.hosts.get(usize::from(at.0)).is_some_and(|h| !h.gone))
+    pub fn present_hosts(&self) -> impl Iterator<Item = HostIdx> + '_ {
+        self.all_hosts().filter(|at| self.hosts.get(usize::from(at.0)).is_some_and(|h| !h.gone))
     }
 
     /// All hosts in the order of their creation, including removed ones.
-    pub fn each(&self) -> impl DoubleEndedIterator<Item = HostIdx> + use<> {
+    pub fn all_hosts(&self) -> impl DoubleEndedIterator<Item = HostIdx> + use<> {
         (0..self.hosts.len()).map(host)
     }
 
@@ -137,7 +137,7 @@ impl Picture {
     /// A node's label: its port, or the start of its ID if its host is unknown.
     #[must_use]
     pub fn name(&self, id: NodeId) -> String {
-        match self.ids.get(&id).or_else(|| self.ever.get(&id)) {
+        match self.ids.get(&id).or_else(|| self.all_ids.get(&id)) {
             Some(at) => self.port(*at).to_string(),
             None => id.as_str()[..8].to_string(),
         }
@@ -152,7 +152,7 @@ impl Picture {
 
 /// The safety rule that a plan disables.
 #[must_use]
-pub fn without(plan: &Plan) -> Option<String> {
+pub fn disabled_guard(plan: &Plan) -> Option<String> {
     let (_, guard) = plan.config.iter().rev().find(|(name, _)| name == "slotscope-break")?;
     Some(guard.clone()).filter(|guard| guard != "nothing")
 }

@@ -79,7 +79,7 @@ pub struct LiveCluster {
 
 impl LiveCluster {
     /// Stores a newer report, and returns its picture.
-    pub fn take(&mut self, report: Report) -> Picture {
+    pub fn update(&mut self, report: Report) -> Picture {
         self.report = report;
         let mut lines: Vec<NodeLine> =
             self.report.nodes.iter().filter_map(|node| self.line(&node.id)).collect();
@@ -99,7 +99,7 @@ impl LiveCluster {
 
     /// The last reply of a node, and the view parsed from it.
     #[must_use]
-    pub fn said(&self, index: usize) -> Option<(&NodeReport, Option<Snapshot>)> {
+    pub fn last_reply(&self, index: usize) -> Option<(&NodeReport, Option<Snapshot>)> {
         let id = self.node_ids.get(index)?;
         let node = self.report.nodes.iter().find(|node| node.id == id.as_str())?;
         let view = node.told.snapshot(Instant::from_millis(node.at_ms)).ok();
@@ -108,7 +108,7 @@ impl LiveCluster {
 
     /// The newest answer to `CLUSTER NODES`.
     #[must_use]
-    pub fn newest(&self) -> &str {
+    pub fn latest_cluster_nodes(&self) -> &str {
         let newest = self.report.nodes.iter().max_by_key(|node| node.at_ms);
         newest.map_or("", |node| &node.told.nodes)
     }
@@ -141,7 +141,7 @@ impl LiveCluster {
                 if gone { Default::default() } else { names.next().unwrap_or_default() };
             let port = if gone { self.ports.get(at).copied().unwrap_or(0) } else { port };
             self.ports[at] = port;
-            let reply = self.said(at).filter(|_| !gone);
+            let reply = self.last_reply(at).filter(|_| !gone);
             let answers = reply.as_ref().is_some_and(|(node, _)| node.answers);
             let view = reply.and_then(|(_, view)| view);
             picture.hosts.push(HostView {
@@ -216,22 +216,22 @@ mod tests {
     #[test]
     fn live_nodes_are_sorted_and_keep_their_indexes() {
         let mut cluster = LiveCluster::default();
-        let whole = cluster.take(report(NODES, ""));
+        let whole = cluster.update(report(NODES, ""));
         let ports: Vec<u16> = whole.hosts.iter().map(|host| host.port).collect();
         assert_eq!(ports, [7000, 7001, 7002, 7003, 7004, 7005]);
         assert_eq!(whole.letters[..3], [Some(0), Some(1), Some(2)]);
         assert!(whole.letters[3..].iter().all(Option::is_some));
         // A silent master is down, and stays where it was with its letter.
         let id = whole.ids.iter().find(|(_, at)| at.0 == 1).unwrap().0.to_string();
-        let broken = cluster.take(report(NODES, &id));
+        let broken = cluster.update(report(NODES, &id));
         assert!(!broken.hosts[1].up && broken.views[1].is_none());
         assert_eq!((broken.port(host(1)), &broken.letters), (7001, &whole.letters));
-        assert!(cluster.said(1).unwrap().1.is_some(), "its last reply is kept");
+        assert!(cluster.last_reply(1).unwrap().1.is_some(), "its last reply is kept");
         // A node that has left is not drawn, and another cluster resets the layout.
         let text: String =
             NODES.lines().filter(|line| !line.starts_with(&id)).collect::<Vec<_>>().join("\n");
-        assert!(cluster.take(report(&text, "")).hosts[1].gone);
+        assert!(cluster.update(report(&text, "")).hosts[1].gone);
         let other = include_str!("../../../core/tests/cluster-nodes/redis-8.2-hosts.txt");
-        assert_eq!(cluster.take(report(other, "")).hosts.len(), other.lines().count());
+        assert_eq!(cluster.update(report(other, "")).hosts.len(), other.lines().count());
     }
 }

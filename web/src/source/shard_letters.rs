@@ -28,7 +28,7 @@ pub struct ShardLetters {
 impl ShardLetters {
     /// The initial letters: the plan's masters with slots in order, and their replicas.
     #[must_use]
-    pub fn of(plan: &Plan) -> Self {
+    pub fn from_plan(plan: &Plan) -> Self {
         let mut letters = vec![None; plan.nodes.len()];
         let masters =
             letters.iter_mut().zip(&plan.nodes).filter(|(_, node)| !node.slots.is_empty());
@@ -45,7 +45,7 @@ impl ShardLetters {
 
     /// Updates the letters to the time of `picture`. The result does not depend on how that time
     /// was reached.
-    pub fn follow(&mut self, picture: &Picture, history: &History) {
+    pub fn update(&mut self, picture: &Picture, history: &History) {
         if picture.now < self.until || history.next_seq() < self.next_seq {
             // The run went back in time, or switched to another branch.
             self.current.clone_from(&self.planned);
@@ -68,8 +68,8 @@ impl ShardLetters {
             let own = picture.view(*host).map(Snapshot::myself);
             own.is_some_and(|own| !own.is_replica && !own.slots.is_empty())
         };
-        picture.each().filter(owns).for_each(|owner| self.assign_next(owner));
-        for host in picture.each() {
+        picture.all_hosts().filter(owns).for_each(|owner| self.assign_next(owner));
+        for host in picture.all_hosts() {
             let own = picture.view(host).map(Snapshot::myself);
             let master = own.filter(|own| own.is_replica).and_then(|own| own.master);
             self.inherit(host, master.and_then(|id| picture.ids.get(&id).copied()));
@@ -119,7 +119,7 @@ impl ShardLetters {
 
     /// The letters, in the order of the plan.
     #[must_use]
-    pub fn each(&self) -> &[Option<u8>] {
+    pub fn as_slice(&self) -> &[Option<u8>] {
         &self.current
     }
 }
@@ -202,7 +202,7 @@ mod tests {
         assert_ne!(watched.first(), watched.last(), "the spare replica has moved");
         for (at, letters) in (0..90_u32).zip(watched).rev() {
             let at = u64::from(at);
-            let mut other = Sim::of(sim.world().clone());
+            let mut other = Sim::from_world(sim.world().clone());
             other.seek(ms(at * 500));
             assert_eq!(other.picture().letters, letters, "after {at} halves of a second");
             sim.seek(ms(at * 500));

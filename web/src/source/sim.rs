@@ -33,12 +33,12 @@ pub struct Sim {
 /// long enough to be seen.
 #[must_use]
 pub fn lab_plan(seed: u64) -> Plan {
-    lab_plan_of(seed, 3, 1)
+    sized_lab_plan(seed, 3, 1)
 }
 
 /// The plan of the lab with these numbers of masters and of replicas per master.
 #[must_use]
-pub fn lab_plan_of(seed: u64, masters: u16, replicas: u16) -> Plan {
+pub fn sized_lab_plan(seed: u64, masters: u16, replicas: u16) -> Plan {
     let mut plan = Plan::cluster(seed, masters, replicas);
     plan.net = NetPlan { latency_us: 20_000, jitter_us: 10_000 };
     // As in the Redis cluster tutorial, so that a restarted server keeps its data.
@@ -51,14 +51,14 @@ const VERSION_DIRECTIVE: &str = "slotscope-like";
 
 /// The server that a plan behaves like.
 #[must_use]
-pub fn like_of(plan: &Plan) -> Version {
+pub fn plan_version(plan: &Plan) -> Version {
     let line = plan.config.iter().rev().find(|(name, _)| name == VERSION_DIRECTIVE);
     line.and_then(|(_, name)| Version::named(name)).unwrap_or_default()
 }
 
 /// The same plan, behaving like another server. Its other lines stay as they are, and in their order.
 #[must_use]
-pub fn like(mut plan: Plan, version: Version) -> Plan {
+pub fn with_version(mut plan: Plan, version: Version) -> Plan {
     let last = plan.config.iter().rposition(|(name, _)| name == VERSION_DIRECTIVE);
     match last {
         Some(at) if version == Version::Slotscope => drop(plan.config.remove(at)),
@@ -80,24 +80,24 @@ impl Sim {
     /// # Errors
     /// As [`World::new`].
     pub fn new(plan: Plan) -> Result<Self, StartError> {
-        Self::open(plan, &[], Instant::ZERO)
+        Self::replay(plan, &[], Instant::ZERO)
     }
 
     /// Rebuilds a run and goes to a moment of it.
     ///
     /// # Errors
     /// As [`World::new`].
-    pub fn open(plan: Plan, journal: &[TimedAction], at: Instant) -> Result<Self, StartError> {
-        World::replay(plan, journal, at).map(Self::of).map_err(StartError)
+    pub fn replay(plan: Plan, journal: &[TimedAction], at: Instant) -> Result<Self, StartError> {
+        World::replay(plan, journal, at).map(Self::from_world).map_err(StartError)
     }
 
     /// Replays the same actions, including scheduled ones, to the same time under another version.
     ///
     /// # Errors
     /// As [`World::new`].
-    pub fn under(&self, version: Version) -> Result<Self, StartError> {
-        let plan = like(self.world.plan().clone(), version);
-        let mut sim = Self::open(plan, self.world.journal(), Instant::ZERO)?;
+    pub fn with_version(&self, version: Version) -> Result<Self, StartError> {
+        let plan = with_version(self.world.plan().clone(), version);
+        let mut sim = Self::replay(plan, self.world.journal(), Instant::ZERO)?;
         sim.pinned.clone_from(&self.pinned);
         // Keep the length of the timeline.
         sim.seek(self.reached);
@@ -107,8 +107,8 @@ impl Sim {
 
     /// Wraps an existing world.
     #[must_use]
-    pub fn of(world: World) -> Self {
-        let letters = ShardLetters::of(world.plan());
+    pub fn from_world(world: World) -> Self {
+        let letters = ShardLetters::from_plan(world.plan());
         let (history, reached) = (History::default(), Instant::ZERO);
         let mut sim = Self { world, history, letters, reached, pinned: Vec::new() };
         sim.collect_records();
@@ -143,9 +143,9 @@ impl Sim {
     /// The present moment as data.
     #[must_use]
     pub fn picture(&mut self) -> Picture {
-        let mut picture = Picture::of(&self.world);
-        self.letters.follow(&picture, &self.history);
-        picture.letters = self.letters.each().to_vec();
+        let mut picture = Picture::from_world(&self.world);
+        self.letters.update(&picture, &self.history);
+        picture.letters = self.letters.as_slice().to_vec();
         picture
     }
 
@@ -186,14 +186,14 @@ impl Sim {
     /// minute.
     pub fn next_interesting(&mut self) -> bool {
         let start = self.now();
-        if let Some(mark) = self.history.news_after(start) {
+        if let Some(mark) = self.history.key_event_after(start) {
             self.seek(mark.at);
             return true;
         }
         let limit = start.plus_ms(LOOK_AHEAD_MS);
         while self.now() < limit {
             self.seek(self.now().plus_ms(COLLECT_MS));
-            if let Some(mark) = self.history.news_after(start) {
+            if let Some(mark) = self.history.key_event_after(start) {
                 self.seek(mark.at);
                 return true;
             }
@@ -224,14 +224,14 @@ impl Sim {
     }
 
     /// Pins the scheduled actions, so that they survive earlier actions of the user.
-    pub fn bind(&mut self) {
+    pub fn pin_scheduled(&mut self) {
         self.pinned = self.scheduled();
     }
 
     /// Whether the user has just made a change, and only pinned actions follow. Simultaneous
     /// actions then start one branch, not one each.
     #[must_use]
-    pub fn has_just_parted(&self) -> bool {
+    pub fn has_just_forked(&self) -> bool {
         let now = self.now();
         let mut since = self.world.journal().iter().filter(|entry| entry.at >= now);
         let is_new = |entry: &TimedAction| entry.at == now && entry.action.is_deed();
@@ -245,7 +245,7 @@ impl Sim {
     }
 
     fn act_before(&mut self, action: Action, upcoming: &[TimedAction]) {
-        self.history.forget_from(self.world.next_seq(), self.now());
+        self.history.truncate(self.world.next_seq(), self.now());
         self.reached = self.now();
         self.world.act(action);
         self.world.expect(upcoming);
@@ -253,14 +253,14 @@ impl Sim {
     }
 
     /// Performs a read-only action now, and keeps all scheduled actions.
-    pub fn ask(&mut self, action: Action) {
+    pub fn query(&mut self, action: Action) {
         self.act_before(action, &self.scheduled());
     }
 
     /// Applies a counterfactual change, and rewinds to just before it.
     pub fn change(&mut self, change: &Change) {
         self.world.change(change);
-        self.history.forget_from(self.world.next_seq(), self.now());
+        self.history.truncate(self.world.next_seq(), self.now());
         self.reached = self.now();
     }
 
@@ -272,7 +272,7 @@ impl Sim {
 
     /// Drops the known future, for an undo.
     pub fn forget_future(&mut self) {
-        self.history.forget_from(self.world.next_seq(), self.now());
+        self.history.truncate(self.world.next_seq(), self.now());
         self.reached = self.now();
         // The next action is the one being undone, so it is dropped even if it is pinned.
         let mut upcoming = self.scheduled();
@@ -283,7 +283,7 @@ impl Sim {
 
     /// The first change to the cluster since a time, ignoring the first `skip` actions.
     #[must_use]
-    pub fn first_deed_since(&self, since: Instant, skip: usize) -> Option<&Action> {
+    pub fn first_change_since(&self, since: Instant, skip: usize) -> Option<&Action> {
         let journal = self.world.journal();
         let first = journal.partition_point(|entry| entry.at < since).max(skip);
         let later = journal.get(first..).unwrap_or_default();
@@ -299,7 +299,7 @@ impl Sim {
                 view.myself().master.is_none() && !view.myself().slots.is_empty()
             })
         };
-        self.history.absorb(self.world.records(from), is_voter);
+        self.history.extend(self.world.records(from), is_voter);
         self.reached = self.reached.max(self.world.now());
     }
 }

@@ -5,25 +5,25 @@ use slotscope_core::{
     explain::Reason,
     sim::{Action, Record, What},
 };
-use slotscope_tutorial::{Check, Stop, plain, refusal_id};
+use slotscope_tutorial::{Check, Stop, plain_text, refusal_id};
 use yew::prelude::*;
 
-use super::{ViewContext, lesson::trouble, prose::spans};
+use super::{ViewContext, lesson::explain_last_error, prose::spans};
 use crate::{
     model::{LessonMsg, Msg},
     t,
 };
 
 /// The maximum number of refusal reasons listed below the lesson text.
-const ANSWERS_MAX: usize = 3;
+const MAX_REFUSALS: usize = 3;
 
 /// The refusal ID for a node that is not allowed to vote.
-const SILENCE: &str = "not_voter";
+const NOT_VOTER: &str = "not_voter";
 
 /// Renders the entries collected so far. A screen with album checks also shows the next missing
 /// entry, and the last screen lists all entries.
-pub(super) fn album(s: ViewContext<'_>, stop: &Stop) -> Option<Html> {
-    let player = s.page.lesson.player.as_ref()?;
+pub(super) fn album(cx: ViewContext<'_>, stop: &Stop) -> Option<Html> {
+    let player = cx.page.lesson.player.as_ref()?;
     let entries: Vec<&Check> = player.lesson().album().collect();
     let is_found = |check: &Check| player.ticks().contains(&check.id);
     let found = entries.iter().filter(|check| is_found(check)).count();
@@ -34,32 +34,32 @@ pub(super) fn album(s: ViewContext<'_>, stop: &Stop) -> Option<Html> {
     }
     let frames = (1..).zip(&entries).map(|(n, check)| {
         let found = is_found(check);
-        html! { <i class={found.then_some("found")} title={found.then(|| plain(&check.words))}>{ n.to_string() }</i> }
+        html! { <i class={found.then_some("found")} title={found.then(|| plain_text(&check.text))}>{ n.to_string() }</i> }
     });
     let missing = (1..).zip(&entries).find(|(_, check)| is_collecting && !is_found(check));
-    let all = (!screen.doors.is_empty()).then(|| {
+    let all = (!screen.next_links.is_empty()).then(|| {
         let lines = entries.iter().map(|check| {
-            html! { <li class={is_found(check).then_some("found")}>{ spans(s, stop, &check.words) }</li> }
+            html! { <li class={is_found(check).then_some("found")}>{ spans(cx, stop, &check.text) }</li> }
         });
         html! { <ol class="reasons">{ for lines }</ol> }
     });
     Some(html! {
         <div class="album" data-testid="album" data-found={found.to_string()} data-of={entries.len().to_string()}>
-            { for answers(s, stop, is_collecting || found > 2) }
-            { for (is_collecting && !stop.done.is_empty()).then(|| outcome(s, stop)).flatten() }
+            { for refusal_rows(cx, stop, is_collecting || found > 2) }
+            { for (is_collecting && !stop.ticked_buttons.is_empty()).then(|| outcome(cx, stop)).flatten() }
             if let Some(all) = all { { all } } else {
                 <p class="frames" aria-hidden="true">{ for frames }</p>
-                <p class="label">{ t!(s.words, "album-label", n = found, of = entries.len()) }</p>
+                <p class="label">{ t!(cx.messages, "album-label", n = found, of = entries.len()) }</p>
             }
-            { for missing.map(|(n, check)| riddle(s, stop, n, check)) }
+            { for missing.map(|(n, check)| missing_entry(cx, stop, n, check)) }
         </div>
     })
 }
 
 /// Describes the result of the last action: a replica took over, its votes never arrived, or it did
 /// not request any.
-fn outcome(s: ViewContext<'_>, stop: &Stop) -> Option<Html> {
-    let past = s.run.sim.history().until(s.run.picture.now);
+fn outcome(cx: ViewContext<'_>, stop: &Stop) -> Option<Html> {
+    let past = cx.run.sim.history().until(cx.run.picture.now);
     let since = &past[past.partition_point(|record| record.at <= stop.from)..];
     let sent_failover = since.iter().any(|record| {
         matches!(&record.what, What::Did(Action::Command(_, args)) if args.iter().any(|word| word == "FAILOVER"))
@@ -76,16 +76,18 @@ fn outcome(s: ViewContext<'_>, stop: &Stop) -> Option<Html> {
     });
     // Every eligible voter that was asked granted its vote.
     let all_granted = votes.clone().any(|refusal| refusal.is_none())
-        && votes.all(|refusal| refusal.is_none_or(|refusal| refusal == SILENCE));
+        && votes.all(|refusal| refusal.is_none_or(|refusal| refusal == NOT_VOTER));
     let text = match since.iter().find_map(decided) {
-        Some(winner) => t!(s.words, "took-over", port = s.run.picture.port(winner).to_string()),
+        Some(winner) => {
+            t!(cx.messages, "took-over", port = cx.run.picture.port(winner).to_string())
+        }
         // While the simulation is running, the votes may still be in flight.
-        None if sent_failover && all_granted && s.page.lesson.motion.is_none() => {
-            t!(s.words, "votes-unheard")
+        None if sent_failover && all_granted && cx.page.lesson.transition.is_none() => {
+            t!(cx.messages, "votes-unheard")
         }
         // A failed command is explained by the lesson view.
-        None if sent_failover && !requested_votes && trouble(s, stop).is_none() => {
-            t!(s.words, "asks-nobody")
+        None if sent_failover && !requested_votes && explain_last_error(cx, stop).is_none() => {
+            t!(cx.messages, "asks-nobody")
         }
         None => return None,
     };
@@ -93,15 +95,15 @@ fn outcome(s: ViewContext<'_>, stop: &Stop) -> Option<Html> {
 }
 
 /// Renders the next missing entry with its hints.
-fn riddle(s: ViewContext<'_>, stop: &Stop, n: u32, check: &Check) -> Html {
-    let shown = 1 + s.page.lesson.hints_of(&check.id);
+fn missing_entry(cx: ViewContext<'_>, stop: &Stop, n: u32, check: &Check) -> Html {
+    let shown = 1 + cx.page.lesson.hints_of(&check.id);
     html! {
         <div class="task" data-testid="check" data-check={check.id.clone()} data-met="false">
-            <p><b>{ n }{ " " }</b>{ spans(s, stop, &check.words) }</p>
-            { for check.hints.iter().take(shown).map(|hint| html! { <p class="hint">{ spans(s, stop, hint) }</p> }) }
+            <p><b>{ n }{ " " }</b>{ spans(cx, stop, &check.text) }</p>
+            { for check.hints.iter().take(shown).map(|hint| html! { <p class="hint">{ spans(cx, stop, hint) }</p> }) }
             if shown < check.hints.len() {
-                <button class="again" data-testid="hint" onclick={s.on(Msg::Lesson(LessonMsg::Hint(check.id.clone())))}>
-                    { t!(s.words, "hint") }
+                <button class="again" data-testid="hint" onclick={cx.on(Msg::Lesson(LessonMsg::Hint(check.id.clone())))}>
+                    { t!(cx.messages, "hint") }
                 </button>
             }
         </div>
@@ -109,12 +111,12 @@ fn riddle(s: ViewContext<'_>, stop: &Stop, n: u32, check: &Check) -> Html {
 }
 
 /// Lists the refusals since the last action, grouped by reason and numbered as in the album.
-fn answers(s: ViewContext<'_>, stop: &Stop, skip_non_voters: bool) -> Vec<Html> {
-    let page = s.page;
+fn refusal_rows(cx: ViewContext<'_>, stop: &Stop, skip_non_voters: bool) -> Vec<Html> {
+    let page = cx.page;
     let Some(player) = &page.lesson.player else { return Vec::new() };
     let entries: Vec<&Check> = player.lesson().album().collect();
     let mut refusals: Vec<(usize, Vec<u16>)> = Vec::new();
-    for record in s.run.sim.history().until(s.run.picture.now) {
+    for record in cx.run.sim.history().until(cx.run.picture.now) {
         let What::Decided(Reason::Vote(vote)) = &record.what else { continue };
         let Some(refusal) = vote.refused.as_ref().filter(|_| record.at > stop.from) else {
             continue;
@@ -123,10 +125,10 @@ fn answers(s: ViewContext<'_>, stop: &Stop, skip_non_voters: bool) -> Vec<Html> 
             continue;
         };
         // Mention only once that replicas do not vote.
-        if skip_non_voters && entries[n].id == SILENCE {
+        if skip_non_voters && entries[n].id == NOT_VOTER {
             continue;
         }
-        let voter = record.host.map_or(0, |host| s.run.picture.port(host));
+        let voter = record.host.map_or(0, |host| cx.run.picture.port(host));
         match refusals.iter_mut().find(|(known, _)| *known == n) {
             Some((_, voters)) if voters.contains(&voter) => {}
             Some((_, voters)) => voters.push(voter),
@@ -137,9 +139,9 @@ fn answers(s: ViewContext<'_>, stop: &Stop, skip_non_voters: bool) -> Vec<Html> 
         let voters: Vec<String> = voters.iter().map(u16::to_string).collect();
         html! {
             <p class="voter">
-                <i>{ n + 1 }</i><span><b>{ voters.join(" ") }{ " " }</b>{ spans(s, stop, &entries[*n].words) }</span>
+                <i>{ n + 1 }</i><span><b>{ voters.join(" ") }{ " " }</b>{ spans(cx, stop, &entries[*n].text) }</span>
             </p>
         }
     };
-    refusals.iter().take(ANSWERS_MAX).map(line).collect()
+    refusals.iter().take(MAX_REFUSALS).map(line).collect()
 }

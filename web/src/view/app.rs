@@ -1,9 +1,9 @@
-//! The one component with a state: it owns the page, runs the frames and carries out commands.
+//! The root component. It owns the model, runs the animation frames and executes commands.
 
 use std::{cell::RefCell, collections::BTreeMap, rc::Rc};
 
 use gloo_timers::callback::Timeout;
-use slotscope_tutorial::{Entry, Press};
+use slotscope_tutorial::{CourseEntry, Press};
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
@@ -13,9 +13,9 @@ use super::{
 use crate::{
     i18n::{Lang, Messages},
     model::{
-        ClockMsg, Cmd, DRILLS_KEY, DrillMsg, LessonMsg, LogMsg, Msg, Notice, Page, Progress,
-        ProgressTransfer, Query, Recall, Route, Run, SERVERS_KEY, Settings, Status, Tab, Theme,
-        TypingMsg, WhyQuestion, kept_version,
+        ClockMsg, Cmd, DRILLS_KEY, DrillMsg, LessonMsg, LessonStatus, LogMsg, Msg, Notice, Page,
+        Progress, ProgressTransfer, Query, READER_VERSION_KEY, Recall, Route, Run, Settings, Tab,
+        TerminalMsg, Theme, WhyQuestion, parse_reader_version,
     },
     paint,
     platform::{self, FetchError, Worker},
@@ -81,7 +81,7 @@ pub(crate) struct App {
     notice: Option<Timeout>,
     logs: explain::LogReader,
     drill_worker: Worker,
-    /// The argument of a [`Cmd::ShowDrill`] that waits for the next render.
+    /// The argument of a [`Cmd::RevealDrillOutput`] that waits for the next render.
     drill_reveal: Option<Option<Focus>>,
     /// Runs the shell of a lesson's terminal.
     shell_worker: Worker,
@@ -96,7 +96,7 @@ pub(crate) struct App {
 
 /// Mounts the page.
 pub fn start() {
-    platform::show_panics();
+    platform::install_panic_hook();
     let Some(root) = platform::root() else { return };
     spawn_local(async move {
         match messages(settings().lang).await {
@@ -118,7 +118,7 @@ async fn messages(lang: Lang) -> Result<String, FetchError> {
 fn settings() -> Settings {
     let search = platform::query();
     let query = Query(&search);
-    let kept = platform::remembered("lang");
+    let kept = platform::load("lang");
     let lang = query
         .value("lang")
         .and_then(Lang::of_tag)
@@ -126,24 +126,26 @@ fn settings() -> Settings {
         .or_else(|| platform::languages().iter().find_map(|l| Lang::of_tag(l)))
         .unwrap_or_default();
     let projector = query.value("profile") == Some("projector");
-    let kept = platform::remembered("theme");
-    let dark = platform::media("(prefers-color-scheme: dark)");
+    let kept = platform::load("theme");
+    let dark = platform::matches_media("(prefers-color-scheme: dark)");
     let theme = query
         .value("theme")
-        .and_then(Theme::of_id)
-        .or_else(|| kept.as_deref().and_then(Theme::of_id))
+        .and_then(Theme::from_id)
+        .or_else(|| kept.as_deref().and_then(Theme::from_id))
         .unwrap_or(if dark { Theme::Dark } else { Theme::Light });
     let still = query.value("motion") == Some("reduced")
-        || platform::media("(prefers-reduced-motion: reduce)");
+        || platform::matches_media("(prefers-reduced-motion: reduce)");
     Settings {
         lang,
         // A wall needs the contrast of white.
         theme: if projector { Theme::Light } else { theme },
         projector,
-        excerpt: query.value("embed") == Some("yes"),
+        embedded: query.value("embed") == Some("yes"),
         narrow: platform::is_narrow(),
-        still,
-        servers: platform::remembered(SERVERS_KEY).as_deref().and_then(kept_version),
+        reduced_motion: still,
+        reader_version: platform::load(READER_VERSION_KEY)
+            .as_deref()
+            .and_then(parse_reader_version),
         ..Settings::default()
     }
 }
@@ -156,18 +158,18 @@ impl Component for App {
         let settings = settings();
         let search = platform::query();
         let seed = Query(&search).value("seed").and_then(|s| s.parse().ok());
-        let words = Messages::read(settings.lang, ctx.props().text.clone());
-        let page = Page::new(settings, seed.unwrap_or_else(platform::seed))
+        let words = Messages::parse(settings.lang, ctx.props().text.clone());
+        let page = Page::new(settings, seed.unwrap_or_else(platform::random_seed))
             .expect("the built-in plan always starts");
         let link = ctx.link().clone();
-        platform::on_fragment(move |f| link.send_message(Event::Page(Msg::Went(f))));
+        platform::on_fragment(move |f| link.send_message(Event::Page(Msg::UrlChanged(f))));
         let link = ctx.link().clone();
         platform::on_resize(move |narrow| link.send_message(Event::Page(Msg::Resized { narrow })));
         let link = ctx.link().clone();
         platform::on_key(move |key| link.send_message(Event::Key(key)));
         let class_frame =
-            ClassFrame::new(ctx.link().callback(|request| Event::Page(Msg::Wished(request))));
-        ctx.link().send_message(Event::Page(Msg::Went(platform::fragment())));
+            ClassFrame::new(ctx.link().callback(|request| Event::Page(Msg::FrameRequest(request))));
+        ctx.link().send_message(Event::Page(Msg::UrlChanged(platform::fragment())));
         let link = Rc::new(RefCell::new(ctx.link().clone()));
         platform::every_frame(move |ms| link.borrow().send_message(Event::Frame(ms)));
         fetch_facts(ctx, words.lang());
@@ -201,7 +203,7 @@ impl Component for App {
         match event {
             Event::Frame(ms) => {
                 let redraw = self.frame(ms);
-                for cmd in core::mem::take(&mut self.page.later) {
+                for cmd in core::mem::take(&mut self.page.deferred) {
                     self.carry_out(ctx, cmd);
                 }
                 return redraw;
@@ -210,26 +212,26 @@ impl Component for App {
                 if key.key() == "Escape" {
                     platform::blur(".word:focus, .word :focus");
                 }
-                if platform::key_is_taken(&key) {
+                if platform::is_key_for_target(&key) {
                     return false;
                 }
-                let Some(msg) = keys::meaning(&key, &self.page) else { return false };
+                let Some(msg) = keys::shortcut_message(&key, &self.page) else { return false };
                 key.prevent_default();
                 self.say(ctx, msg);
             }
             Event::Page(Msg::Lesson(LessonMsg::Pressed(press))) => {
-                if !core::mem::replace(&mut self.page.lesson.working, true) {
+                if !core::mem::replace(&mut self.page.lesson.is_computing, true) {
                     let link = ctx.link().clone();
                     let due = move || link.send_message(Event::Due(press));
                     Timeout::new(SAID_AFTER_MS, due).forget();
                 }
             }
             Event::Due(press) => {
-                self.page.lesson.working = false;
+                self.page.lesson.is_computing = false;
                 self.say(ctx, Msg::Lesson(LessonMsg::Pressed(press)));
             }
-            Event::Page(msg @ Msg::Log(LogMsg::Replied(_))) => {
-                self.logs.done();
+            Event::Page(msg @ Msg::Log(LogMsg::Response(_))) => {
+                self.logs.stop();
                 self.say(ctx, msg);
             }
             Event::Page(msg) => self.say(ctx, msg),
@@ -241,7 +243,7 @@ impl Component for App {
             }
             Event::Spoke(lang, text) => {
                 if lang == self.asked {
-                    self.words = Messages::read(lang, text);
+                    self.words = Messages::parse(lang, text);
                 }
             }
         }
@@ -254,7 +256,7 @@ impl Component for App {
         let screen = ViewContext {
             page: &self.page,
             run: &self.page.run,
-            words: &self.words,
+            messages: &self.words,
             link: ctx.link(),
         };
         shell::shell(screen, &self.canvas, &self.other)
@@ -264,20 +266,20 @@ impl Component for App {
         self.class_frame.sync(&self.page, &self.words);
         let settings = &self.page.settings;
         // Two clusters side by side need the measures of a desk.
-        let wall = settings.on_wall() && self.page.run.beside.is_none();
+        let wall = settings.is_projected() && self.page.run.beside.is_none();
         let profile = if wall { "projector" } else { "desk" };
-        platform::dress(
+        platform::set_document_attributes(
             settings.lang.tag(),
             settings.theme.id(),
             profile,
-            settings.still,
-            &self.words.say("title", &[]),
+            settings.reduced_motion,
+            &self.words.format("title", &[]),
         );
         if let Some(focus) = self.drill_reveal.take() {
             drills::reveal(focus, settings.narrow);
         }
         let page = &self.page;
-        let read = (page.lesson.shown, page.tab, page.run.asked, page.run.branches.here.id);
+        let read = (page.lesson.shown, page.tab, page.run.question, page.run.branches.current.id);
         if self.read != read {
             self.read = read;
             platform::scroll_to_top(".text-column");
@@ -317,7 +319,7 @@ impl App {
         let passed = ms - self.last_frame;
         self.last_frame = ms;
         let began = platform::now_ms();
-        let budget = if self.page.play.playing { BUDGET_MS } else { STILL_BUDGET_MS };
+        let budget = if self.page.playback.playing { BUDGET_MS } else { STILL_BUDGET_MS };
         let has_time = || platform::now_ms() - began < budget;
         let redraw = self.page.frame(ms, passed, ms - self.last_look, has_time);
         if redraw {
@@ -329,14 +331,14 @@ impl App {
 
     fn paint(&mut self, ms: f64) {
         let page = &self.page;
-        let still = !page.play.playing || page.settings.still;
+        let still = !page.playback.playing || page.settings.reduced_motion;
         let dots_of = |run: &Run| {
             let mut dots = if still {
-                message_animations::still(&run.scene, &page.flights_of(run), run.sim.now())
+                message_animations::paused_dots(&run.scene, &page.flights_of(run), run.sim.now())
             } else {
-                run.air.dots(&run.scene, ms)
+                run.animations.dots(&run.scene, ms)
             };
-            dots.retain(|dot| page.staging.carries(dot.ink));
+            dots.retain(|dot| page.staging.shows_message(dot.kind));
             dots
         };
         if let Some((canvas, other)) = self.other.cast().zip(page.run.other()) {
@@ -344,7 +346,7 @@ impl App {
         }
         let Some(canvas) = self.canvas.cast() else { return };
         let dots = dots_of(&page.run);
-        let moves = !dots.is_empty() || page.parcel().is_some();
+        let moves = !dots.is_empty() || page.client_packet().is_some();
         if !moves && !self.painted {
             return;
         }
@@ -355,7 +357,7 @@ impl App {
     fn say(&mut self, ctx: &Context<Self>, msg: Msg) {
         let told = self.page.notice.clone();
         let cmds = self.page.update(msg);
-        if !self.page.lesson.typing.has_shell() {
+        if !self.page.lesson.terminal.has_shell() {
             self.shell_worker.terminate();
         }
         if self.page.notice != told {
@@ -373,7 +375,7 @@ impl App {
             spawn_local(async move {
                 link.send_message(match messages(lang).await {
                     Ok(text) => Event::Spoke(lang, text),
-                    Err(error) => Event::Page(Msg::Noticed(Notice::error(error))),
+                    Err(error) => Event::Page(Msg::ShowNotice(Notice::error(error))),
                 });
             });
         }
@@ -386,7 +388,7 @@ impl App {
         let progress = self.kept(DRILLS_KEY).unwrap_or_default();
         let environment = || Environment {
             progress,
-            base_url: platform::address_of(""),
+            base_url: platform::url_with_suffix(""),
             year_month: platform::year_month(),
         };
         let Page { drills, route, settings, .. } = &mut self.page;
@@ -397,18 +399,18 @@ impl App {
     }
 
     fn bring(&mut self, ctx: &Context<Self>, files: Vec<platform::UserFile>) {
-        let labels = self.logs.add(&self.page.pasted_log, files);
-        self.say(ctx, Msg::Log(LogMsg::Brought(labels)));
+        let labels = self.logs.add(&self.page.log_explainer, files);
+        self.say(ctx, Msg::Log(LogMsg::FilesAdded(labels)));
     }
 
     /// What is kept under a key, or is about to be.
     fn kept(&self, key: &str) -> Option<String> {
         let waiting = self.keeping.get(key).map(|(value, _)| value.clone());
-        waiting.or_else(|| platform::remembered(key))
+        waiting.or_else(|| platform::load(key))
     }
 
     fn carry(&mut self, ctx: &Context<Self>, what: &ProgressTransfer) {
-        let (notice, cmds) = what.carried(&|key| self.kept(key));
+        let (notice, cmds) = what.execute(&|key| self.kept(key));
         (self.page.notice, self.notice) = (Some(notice), None);
         for cmd in cmds {
             self.carry_out(ctx, cmd);
@@ -417,38 +419,38 @@ impl App {
 
     fn carry_out(&mut self, ctx: &Context<Self>, cmd: Cmd) {
         match cmd {
-            Cmd::Remember(key, value) => {
+            Cmd::Store(key, value) => {
                 let link = ctx.link().clone();
                 let (name, kept) = (key.clone(), value.clone());
                 let write = move || {
-                    if !platform::remember(&key, &value) {
-                        link.send_message(Event::Page(Msg::Noticed(Notice::NotKept)));
+                    if !platform::store(&key, &value) {
+                        link.send_message(Event::Page(Msg::ShowNotice(Notice::StorageDenied)));
                     }
                 };
                 self.keeping.insert(name, (kept, Timeout::new(KEPT_AFTER_MS, write)));
             }
-            Cmd::Carry(what) => self.carry(ctx, &what),
-            Cmd::CloseNotice => {
+            Cmd::TransferProgress(what) => self.carry(ctx, &what),
+            Cmd::CloseNoticeLater => {
                 let link = ctx.link().clone();
-                let close = move || link.send_message(Event::Page(Msg::NoticeClosed));
+                let close = move || link.send_message(Event::Page(Msg::CloseNotice));
                 self.notice = Some(Timeout::new(NOTICE_MS, close));
             }
-            Cmd::Address(fragment) => platform::go_to(&fragment),
-            Cmd::Readdress(fragment) => platform::replace_fragment(&fragment),
-            Cmd::ShowDrill(focus) => self.drill_reveal = Some(focus),
+            Cmd::Navigate(fragment) => platform::navigate(&fragment),
+            Cmd::ReplaceFragment(fragment) => platform::replace_fragment(&fragment),
+            Cmd::RevealDrillOutput(focus) => self.drill_reveal = Some(focus),
             Cmd::RunLine(job) => {
-                let respond = |result| Event::Page(Msg::Typing(TypingMsg::Replied(result)));
+                let respond = |result| Event::Page(Msg::Terminal(TerminalMsg::Response(result)));
                 self.shell_worker.send(*job, ctx.link().callback(respond));
             }
-            Cmd::Save(name, text) => platform::save(&name, text.as_bytes()),
-            Cmd::Make(what) => files::save(what, &self.page, &self.words),
+            Cmd::Download(name, text) => platform::download(&name, text.as_bytes()),
+            Cmd::Export(what) => files::save(what, &self.page, &self.words),
             Cmd::Copy(text) => copy(ctx, &text),
             // Some of it was a mistake on purpose: whoever pastes it should know.
-            Cmd::CopyTyped(lines) => {
+            Cmd::CopyCommands(lines) => {
                 copy(ctx, &format!("# {}\n{lines}\n", t!(self.words, "typed-copy")));
             }
-            Cmd::CopyExcerpt(part) => {
-                let address = platform::address_of(&part);
+            Cmd::CopyEmbedCode(part) => {
+                let address = platform::url_with_suffix(&part);
                 copy(
                     ctx,
                     &format!(
@@ -456,30 +458,34 @@ impl App {
                     ),
                 );
             }
-            Cmd::Open(part) => platform::open(&platform::address_of(&part)),
-            Cmd::CopyLink(fragment) => copy(ctx, &platform::address_with(&fragment)),
-            Cmd::Tell(event) => platform::iframe::emit(&event),
+            Cmd::OpenWindow(part) => platform::open_window(&platform::url_with_suffix(&part)),
+            Cmd::CopyLink(fragment) => copy(ctx, &platform::url_with_fragment(&fragment)),
+            Cmd::PostToParent(event) => platform::iframe::emit(&event),
             Cmd::Redirect(fragment) => platform::iframe::redirect(&fragment),
-            Cmd::Focus(port) => platform::focus_node(port),
+            Cmd::FocusNode(port) => platform::focus_node(port),
             Cmd::FocusConsole => self.focus_console = true,
-            Cmd::Fetch { id, lang } => {
+            Cmd::FetchLesson { id, lang } => {
                 let kept = self.kept(&format!("lesson-{id}"));
                 fetch(ctx, format!("lessons/{id}.{}", lang.id()), |lesson| {
-                    Msg::Lesson(LessonMsg::Came(Box::new(lesson), kept))
+                    Msg::Lesson(LessonMsg::Loaded(Box::new(lesson), kept))
                 });
             }
             Cmd::FetchSituations(lang) => {
                 let path = format!("lessons/situations.{}", lang.id());
-                fetch(ctx, path, Msg::SituationsCame);
+                fetch(ctx, path, Msg::SituationsLoaded);
             }
-            Cmd::Explain(lang) => self.logs.explain(&mut self.page.pasted_log, lang, ctx.link()),
-            Cmd::Bring(log) => self.bring(ctx, Vec::from_iter(platform::UserFile::text(&log))),
-            Cmd::Listen { since, after_ms } => {
+            Cmd::ExplainLogs(lang) => {
+                self.logs.explain(&mut self.page.log_explainer, lang, ctx.link())
+            }
+            Cmd::AddLogFile(log) => {
+                self.bring(ctx, Vec::from_iter(platform::UserFile::from_text(&log)))
+            }
+            Cmd::PollLiveCluster { since, after_ms } => {
                 let link = ctx.link().clone();
                 let ask = move || {
                     spawn_local(async move {
-                        let report = platform::attached(since).await.map(Box::new);
-                        link.send_message(Event::Page(Msg::Heard(report)));
+                        let report = platform::poll_live_cluster(since).await.map(Box::new);
+                        link.send_message(Event::Page(Msg::LiveReport(report)));
                     });
                 };
                 Timeout::new(after_ms, ask).forget();
@@ -489,20 +495,24 @@ impl App {
                 let values = self.keeping.iter();
                 let waiting: Vec<(String, String)> =
                     values.map(|(key, (value, _))| (key.clone(), value.clone())).collect();
-                fetch(ctx, format!("lessons/map.{}", lang.id()), move |entries: Vec<Entry>| {
-                    let status = |entry: &Entry| {
-                        let key = format!("lesson-{}", entry.id);
-                        let kept = waiting.iter().find(|(name, _)| *name == key);
-                        let kept = kept.map(|(_, value)| value.clone());
-                        let kept = kept.or_else(|| platform::remembered(&key));
-                        let progress = kept.and_then(|kept| Progress::read(&kept, &entry.id));
-                        progress.map_or(Status::New, |progress| progress.status(entry))
-                    };
-                    let with_status = |entry| (status(&entry), entry);
-                    let entries = entries.into_iter().map(with_status);
-                    let entries = entries.map(|(status, entry)| (entry, status)).collect();
-                    Msg::Lesson(LessonMsg::Map(entries))
-                });
+                fetch(
+                    ctx,
+                    format!("lessons/map.{}", lang.id()),
+                    move |entries: Vec<CourseEntry>| {
+                        let status = |entry: &CourseEntry| {
+                            let key = format!("lesson-{}", entry.id);
+                            let kept = waiting.iter().find(|(name, _)| *name == key);
+                            let kept = kept.map(|(_, value)| value.clone());
+                            let kept = kept.or_else(|| platform::load(&key));
+                            let progress = kept.and_then(|kept| Progress::decode(&kept, &entry.id));
+                            progress.map_or(LessonStatus::New, |progress| progress.status(entry))
+                        };
+                        let with_status = |entry| (status(&entry), entry);
+                        let entries = entries.into_iter().map(with_status);
+                        let entries = entries.map(|(status, entry)| (entry, status)).collect();
+                        Msg::Lesson(LessonMsg::MapLoaded(entries))
+                    },
+                );
             }
         }
     }
@@ -513,13 +523,13 @@ fn copy(ctx: &Context<App>, text: &str) {
     let link = ctx.link().clone();
     let shown = text.to_owned();
     platform::copy(text, move || {
-        link.send_message(Event::Page(Msg::Noticed(Notice::NotCopied(shown))));
+        link.send_message(Event::Page(Msg::ShowNotice(Notice::ClipboardDenied(shown))));
     });
 }
 
 /// Asks for what depends on the version.
 fn fetch_facts(ctx: &Context<App>, lang: Lang) {
-    fetch(ctx, format!("facts/{}", lang.id()), move |all| Msg::FactsCame(lang, all));
+    fetch(ctx, format!("facts/{}", lang.id()), move |all| Msg::VersionFactsLoaded(lang, all));
 }
 
 /// Fetches a file of the course and says that it came, or why not.
@@ -532,7 +542,7 @@ fn fetch<T: serde::de::DeserializeOwned + 'static>(
         let decode = |bytes: Vec<u8>| postcard::from_bytes(&bytes).map_err(FetchError::Decode);
         Event::Page(match platform::fetch(&path).await.and_then(decode) {
             Ok(content) => then(content),
-            Err(error) => Msg::Lesson(LessonMsg::Lost(error.to_string())),
+            Err(error) => Msg::Lesson(LessonMsg::LoadFailed(error.to_string())),
         })
     });
 }

@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use super::{ViewContext, explain::state_line, node_card, sentence, stage, status};
 use crate::{
-    i18n::seconds,
+    i18n::format_seconds,
     model::{AttachState, Msg},
     platform,
     scene::Role,
@@ -17,8 +17,9 @@ use crate::{
 /// An example of the command that attaches this page to a cluster.
 const COMMAND: &str = "slotscope attach 127.0.0.1:7000";
 /// The `CLUSTER INFO` fields to show.
-const INFO: &[&str] = &["cluster_state", "cluster_current_epoch", "cluster_my_epoch"];
-const REPLICATION: &[&str] = &[
+const CLUSTER_INFO_FIELDS: &[&str] =
+    &["cluster_state", "cluster_current_epoch", "cluster_my_epoch"];
+const REPLICATION_FIELDS: &[&str] = &[
     "role",
     "master_port",
     "master_link_status",
@@ -28,74 +29,76 @@ const REPLICATION: &[&str] = &[
 ];
 
 /// Renders the attach screen.
-pub(super) fn attach(s: ViewContext<'_>, canvas: &NodeRef) -> Html {
-    let (w, attached) = (s.words, &s.page.attached);
-    let state = match attached.bridge {
-        AttachState::Asked => return Html::default(),
-        AttachState::Absent => return absent(s),
-        AttachState::Here => "here",
+pub(super) fn attach(cx: ViewContext<'_>, canvas: &NodeRef) -> Html {
+    let (w, attached) = (cx.messages, &cx.page.attached);
+    let state = match attached.connection {
+        AttachState::Connecting => return Html::default(),
+        AttachState::Absent => return attach_instructions(cx),
+        AttachState::Connected => "here",
         AttachState::Lost => "lost",
     };
-    let is_lost = attached.bridge == AttachState::Lost;
+    let is_lost = attached.connection == AttachState::Lost;
     html! {
         <>
             <main class="text-column lab-column" data-testid="attach" data-state={state}>
-                <h1 class="views">{ t!(w, "attach-of", at = attached.living.report.through.as_str()) }</h1>
+                <h1 class="views">{ t!(w, "attach-of", at = attached.cluster.report.through.as_str()) }</h1>
                 <div class="reading node" tabindex="0">
                     <div class="whole">
-                        { news(s) }
-                        { for headline(s).filter(|_| !is_lost) }
-                        <p class="say" data-testid="now" aria-live="polite">{ sentence(s, &so(s, is_lost)) }</p>
+                        { event_list(cx) }
+                        { for headline(cx).filter(|_| !is_lost) }
+                        <p class="say" data-testid="now" aria-live="polite">{ sentence(cx, &status_text(cx, is_lost)) }</p>
                     </div>
                 </div>
                 <div class="action-area" tabindex="0">
                     if is_lost {
                         <p class="aside">{ t!(w, "attach-again") }</p>
-                        <code class="command">{ format!("slotscope attach {}", attached.living.report.through) }</code>
-                    } else if let Some(host) = s.run.selected {
-                        { card(s, host) }
+                        <code class="command">{ format!("slotscope attach {}", attached.cluster.report.through) }</code>
+                    } else if let Some(host) = cx.run.selected {
+                        { card(cx, host) }
                     } else {
-                        <p class="aside">{ sentence(s, &t!(w, "attach-by-hand")) }</p>
-                        <button class="main quiet" data-testid="attach-copy" onclick={s.on(Msg::CopyWanted)}>{ t!(w, "attach-copy") }</button>
+                        <p class="aside">{ sentence(cx, &t!(w, "attach-by-hand")) }</p>
+                        <button class="main quiet" data-testid="attach-copy" onclick={cx.on(Msg::SimulateLiveCluster)}>{ t!(w, "attach-copy") }</button>
                     }
                 </div>
             </main>
-            { stage::stage(s, canvas) }
+            { stage::stage(cx, canvas) }
         </>
     }
 }
 
 /// Explains how to attach when no cluster is attached.
-fn absent(s: ViewContext<'_>) -> Html {
+fn attach_instructions(cx: ViewContext<'_>) -> Html {
     html! {
         <main class="map logs" data-testid="attach" data-state="absent">
-            <h1 class="say">{ t!(s.words, "attach-title") }</h1>
+            <h1 class="say">{ t!(cx.messages, "attach-title") }</h1>
             <code class="command" data-testid="attach-command">{ COMMAND }</code>
-            <p class="aside">{ sentence(s, &t!(s.words, "attach-how")) }</p>
+            <p class="aside">{ sentence(cx, &t!(cx.messages, "attach-how")) }</p>
         </main>
     }
 }
 
 /// Whether the cluster is down, degraded or up.
-fn headline(s: ViewContext<'_>) -> Option<Html> {
-    let report = &s.page.attached.living.report;
-    let (_, text) = report.status.iter().find(|(lang, _)| lang == s.words.lang().id())?;
-    Some(state_line(s, &report.state, text))
+fn headline(cx: ViewContext<'_>) -> Option<Html> {
+    let report = &cx.page.attached.cluster.report;
+    let (_, text) = report.status.iter().find(|(lang, _)| lang == cx.messages.lang().id())?;
+    Some(state_line(cx, &report.state, text))
 }
 
 /// Describes the selected node, or else the cluster, in one sentence.
-fn so(s: ViewContext<'_>, is_lost: bool) -> String {
-    let (w, scene, attached) = (s.words, &s.run.scene, &s.page.attached);
+fn status_text(cx: ViewContext<'_>, is_lost: bool) -> String {
+    let (w, scene, attached) = (cx.messages, &cx.run.scene, &cx.page.attached);
     if is_lost {
-        let age = (attached.age_ms(attached.living.report.now_ms) / 1000).max(1);
+        let age = (attached.age_ms(attached.cluster.report.now_ms) / 1000).max(1);
         return t!(w, "attach-lost", seconds = age);
     }
-    if let Some(node) = s.run.selected.and_then(|host| scene.node(host)) {
+    if let Some(node) = cx.run.selected.and_then(|host| scene.node(host)) {
         let port = node.port.to_string();
-        let at_ms =
-            attached.living.said(usize::from(node.host.0)).map_or(0, |(report, _)| report.at_ms);
+        let at_ms = attached
+            .cluster
+            .last_reply(usize::from(node.host.0))
+            .map_or(0, |(report, _)| report.at_ms);
         return match (node.up, at_ms) {
-            (true, _) => status::of_selected(s).unwrap_or_default(),
+            (true, _) => status::describe_selected(cx).unwrap_or_default(),
             (false, 0) => t!(w, "attach-never", port = port),
             (false, _) => {
                 t!(w, "attach-silent", port = port, seconds = attached.age_ms(at_ms) / 1000)
@@ -105,46 +108,49 @@ fn so(s: ViewContext<'_>, is_lost: bool) -> String {
     if !scene.nodes.iter().any(|node| node.up) {
         return t!(w, "attach-nobody");
     }
-    let silent = scene.nodes.iter().find(|node| node.role == Role::Voter && !node.up && !node.gone);
-    match silent.filter(|_| scene.voters_up >= scene.majority || !scene.is_closed()) {
+    let silent =
+        scene.nodes.iter().find(|node| node.role == Role::Voter && !node.up && !node.is_removed);
+    match silent.filter(|_| scene.voters_up >= scene.majority || !scene.is_cluster_down()) {
         Some(node) => t!(w, "attach-missing", port = node.port.to_string()),
         // The scene omits a master without an address, so it would report this cluster as healthy.
-        None if attached.living.report.state == "down" && !scene.is_closed() => String::new(),
-        None => status::of_cluster(s),
+        None if attached.cluster.report.state == "down" && !scene.is_cluster_down() => {
+            String::new()
+        }
+        None => status::describe_cluster(cx),
     }
 }
 
 /// Lists the cluster events, newest last.
-fn news(s: ViewContext<'_>) -> Html {
+fn event_list(cx: ViewContext<'_>) -> Html {
     let name = |id: &String| {
         let id = id.parse().ok();
-        id.map(|id| s.run.picture.name(id)).unwrap_or_default()
+        id.map(|id| cx.run.picture.name(id)).unwrap_or_default()
     };
     let event = |event: &ClusterEvent| {
         let by: Vec<String> = event.by.iter().map(name).collect();
-        let text = s.words.say(
+        let text = cx.messages.format(
             &format!("live-{}", event.what),
             &[
                 ("who", name(&event.who).into()),
                 ("of", name(&event.of).into()),
-                ("by", by.join(&t!(s.words, "list")).into()),
+                ("by", by.join(&t!(cx.messages, "list")).into()),
                 ("n", event.n.to_string().into()),
             ],
         );
         html! {
             <li data-testid="live-news" data-what={event.what.clone()} data-node={name(&event.who)}>
-                <small>{ platform::time_of(event.at_ms) }</small><span>{ text }</span>
+                <small>{ platform::format_local_time(event.at_ms) }</small><span>{ text }</span>
             </li>
         }
     };
-    let events = &s.page.attached.living.report.news;
-    html! { <ol class="news live" aria-label={t!(s.words, "news")}>{ for events.iter().map(event) }</ol> }
+    let events = &cx.page.attached.cluster.report.news;
+    html! { <ol class="news live" aria-label={t!(cx.messages, "news")}>{ for events.iter().map(event) }</ol> }
 }
 
 /// Renders a node's latest replies, grouped by command.
-fn card(s: ViewContext<'_>, host: HostIdx) -> Html {
-    let (w, attached) = (s.words, &s.page.attached);
-    let Some((report, view)) = attached.living.said(usize::from(host.0)) else {
+fn card(cx: ViewContext<'_>, host: HostIdx) -> Html {
+    let (w, attached) = (cx.messages, &cx.page.attached);
+    let Some((report, view)) = attached.cluster.last_reply(usize::from(host.0)) else {
         return Html::default();
     };
     let silence = match report.silence.as_str() {
@@ -153,7 +159,8 @@ fn card(s: ViewContext<'_>, host: HostIdx) -> Html {
         "late" => Some(t!(w, "silence-late")),
         other => Some(other.to_owned()),
     };
-    let age = t!(w, "attach-ago", seconds = seconds(attached.age_ms(report.at_ms) / 100 * 100));
+    let age =
+        t!(w, "attach-ago", seconds = format_seconds(attached.age_ms(report.at_ms) / 100 * 100));
     let source = |command: &str, reply: Html| {
         html! { <section><h4><code>{ command.to_owned() }</code>{ " · " }{ age.clone() }</h4>{ reply }</section> }
     };
@@ -168,9 +175,9 @@ fn card(s: ViewContext<'_>, host: HostIdx) -> Html {
             <p class="mono id">{ report.id.clone() }</p>
             { for silence.map(|why| html! { <p class="aside">{ why }</p> }) }
             if let Some(view) = view {
-                { source("CLUSTER NODES", view.peers.iter().map(|peer| node_card::line(s, &view, peer)).collect()) }
-                { source("CLUSTER INFO", facts(&report.told.info, INFO)) }
-                { source("INFO replication", facts(&report.told.replication, REPLICATION)) }
+                { source("CLUSTER NODES", view.peers.iter().map(|peer| node_card::peer_row(cx, &view, peer)).collect()) }
+                { source("CLUSTER INFO", facts(&report.told.info, CLUSTER_INFO_FIELDS)) }
+                { source("INFO replication", facts(&report.told.replication, REPLICATION_FIELDS)) }
             }
         </div>
     }

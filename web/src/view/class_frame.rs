@@ -45,7 +45,7 @@ impl ClassFrame {
                 key.prevent_default();
                 return None;
             }
-            Event::Page(Msg::Wished(_)) => self.is_connected = true,
+            Event::Page(Msg::FrameRequest(_)) => self.is_connected = true,
             Event::Page(msg) => {
                 if let Some(replacement) = page.intercept_for_class(msg) {
                     iframe::emit(&replacement);
@@ -95,10 +95,11 @@ fn intercept_key(event: &KeyboardEvent, page: &Page) -> bool {
     match (page.frame_mode, Direction::from_page_key(&key)) {
         (FrameMode::Following { .. }, Some(_)) => true,
         (FrameMode::Following { .. }, None) => {
-            matches!(key.as_str(), "ArrowLeft" | "ArrowRight") && !platform::key_is_taken(event)
+            matches!(key.as_str(), "ArrowLeft" | "ArrowRight")
+                && !platform::is_key_for_target(event)
         }
         (FrameMode::Presenting { .. }, Some(direction))
-            if page.route.is_told() || drill_number(&page.route.fragment()).is_some() =>
+            if page.route.is_lesson() || drill_number(&page.route.fragment()).is_some() =>
         {
             iframe::emit(&FrameEvent::Clicker(direction));
             true

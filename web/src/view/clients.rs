@@ -5,26 +5,27 @@ use yew::prelude::*;
 use slotscope_core::sim::Ledger;
 
 use super::ViewContext;
-use crate::{i18n::seconds, t};
+use crate::{i18n::format_seconds, t};
 
 /// Renders one paragraph per client.
-pub(super) fn clients(s: ViewContext<'_>) -> Html {
-    let all = s.run.picture.ledgers.iter().enumerate().map(|(n, ledger)| one(s, n, ledger));
-    html! { <section class="unseen" aria-label={t!(s.words, "clients")}>{ for all }</section> }
+pub(super) fn clients(cx: ViewContext<'_>) -> Html {
+    let all =
+        cx.run.picture.ledgers.iter().enumerate().map(|(n, ledger)| client_stats(cx, n, ledger));
+    html! { <section class="unseen" aria-label={t!(cx.messages, "clients")}>{ for all }</section> }
 }
 
-fn one(s: ViewContext<'_>, n: usize, ledger: &Ledger) -> Html {
-    let w = s.words;
+fn client_stats(cx: ViewContext<'_>, n: usize, ledger: &Ledger) -> Html {
+    let w = cx.messages;
     let count = |id: &'static str, value: u64| {
         html! { <span data-testid={id} data-value={value.to_string()}>{ t!(w, id, n = value) }{ ", " }</span> }
     };
     let client = u16::try_from(n).unwrap_or(u16::MAX);
-    let now = s.run.picture.now;
-    let outage = s.run.sim.history().outage(client, now).map(|(first, last)| {
+    let now = cx.run.picture.now;
+    let outage = cx.run.sim.history().outage(client, now).map(|(first, last)| {
         let over = now.ms_since(last) > 1500;
         let key = if over { "outage-was" } else { "outage-is" };
         let ms = if over { last } else { now }.ms_since(first);
-        w.say(key, &[("seconds", seconds(ms).into())])
+        w.format(key, &[("seconds", format_seconds(ms).into())])
     });
     html! {
         <p data-testid="ledger" data-failing={ledger.failing.to_string()}>

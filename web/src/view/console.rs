@@ -3,22 +3,22 @@
 use slotscope_core::sim::{Action, Record, Terminal, What};
 use yew::prelude::*;
 
-use super::{ViewContext, app::Event, letter};
+use super::{ViewContext, app::Event, shard_letter};
 use crate::{
     i18n::Messages,
-    model::{ClockMsg, ConsoleError, ConsoleMsg, Msg, Tab, manager_line, spelt_out},
+    model::{ClockMsg, ConsoleError, ConsoleMsg, Msg, Tab, expand_node_ref, manager_line},
     platform, t,
 };
 
 /// The maximum number of records shown. Rewinding the clock reveals earlier ones.
-const LINES: usize = 200;
+const MAX_RECORDS: usize = 200;
 /// Common snippets, offered as buttons on narrow screens.
-const PIECES: [&str; 5] = ["GET", "SET", "CLUSTER", "{", "}"];
+const SNIPPETS: [&str; 5] = ["GET", "SET", "CLUSTER", "{", "}"];
 
 /// Renders the commands and replies so far.
-pub(super) fn said(s: ViewContext<'_>) -> Html {
-    let past = s.run.sim.history().until(s.run.picture.now);
-    let records = past.iter().rev().filter(|record| is_said(record)).take(LINES);
+pub(super) fn transcript(cx: ViewContext<'_>) -> Html {
+    let past = cx.run.sim.history().until(cx.run.picture.now);
+    let records = past.iter().rev().filter(|record| is_console_record(record)).take(MAX_RECORDS);
     let mut records: Vec<&Record> = records.collect();
     records.reverse();
     // Cluster manager output arrives in chunks; join adjacent ones.
@@ -35,35 +35,35 @@ pub(super) fn said(s: ViewContext<'_>) -> Html {
             continue;
         }
         flush(&mut printed, &mut entries);
-        entries.extend(one(s, record));
+        entries.extend(transcript_entry(cx, record));
     }
     flush(&mut printed, &mut entries);
     // Newest first: the stylesheet reverses the order, which keeps the newest entry in view.
     entries.reverse();
     html! {
         <div class="console-transcript" data-testid="console-said" role="log">
-            { ready(s) }
-            if entries.is_empty() { <p class="hint">{ t!(s.words, "console-empty") }</p> }
+            { example_commands(cx) }
+            if entries.is_empty() { <p class="hint">{ t!(cx.messages, "console-empty") }</p> }
             { for entries }
         </div>
     }
 }
 
 /// Renders example commands as buttons.
-fn ready(s: ViewContext<'_>) -> Html {
-    let port = s.page.run.console_node().map_or(7000, |host| s.run.picture.port(host));
+fn example_commands(cx: ViewContext<'_>) -> Html {
+    let port = cx.page.run.console_node().map_or(7000, |host| cx.run.picture.port(host));
     let lines = [
         ("--cluster check", format!("redis-cli --cluster check 127.0.0.1:{port}")),
         ("CLUSTER NODES", "CLUSTER NODES".into()),
         ("SET hello world", "SET hello world".into()),
     ];
     let lines = lines.into_iter().map(|(text, line)| {
-        html! { <button data-testid="ready-line" onclick={s.on(Msg::Console(ConsoleMsg::Ready(line)))}>{ text }</button> }
+        html! { <button data-testid="ready-line" onclick={cx.on(Msg::Console(ConsoleMsg::Run(line)))}>{ text }</button> }
     });
     html! { <p class="ready">{ for lines }</p> }
 }
 
-fn is_said(record: &Record) -> bool {
+fn is_console_record(record: &Record) -> bool {
     matches!(
         &record.what,
         What::Answer(_) | What::Printed(_) | What::Did(Action::Command(..) | Action::Manage(_))
@@ -96,35 +96,35 @@ fn output(text: &str) -> Html {
 }
 
 /// Renders the input line with its completions, slot preview and buttons.
-pub(super) fn entry(s: ViewContext<'_>) -> Html {
-    let (page, w) = (s.page, s.words);
-    let port = page.run.console_node().map_or(0, |host| s.run.picture.port(host));
-    let prompt = match s.run.picture.terminal {
+pub(super) fn input_line(cx: ViewContext<'_>) -> Html {
+    let (page, w) = (cx.page, cx.messages);
+    let port = page.run.console_node().map_or(0, |host| cx.run.picture.port(host));
+    let prompt = match cx.run.picture.terminal {
         Terminal::Free => format!("{port}>"),
         Terminal::Busy => t!(w, "console-busy"),
         Terminal::Asks => "?".into(),
     };
-    let oninput = s.link.callback(|e: InputEvent| {
-        Event::Page(Msg::Console(ConsoleMsg::Typed(platform::value_of_input(&e))))
+    let oninput = cx.link.callback(|e: InputEvent| {
+        Event::Page(Msg::Console(ConsoleMsg::Input(platform::value_of_input(&e))))
     });
-    let onkeydown = s.link.batch_callback(|e: KeyboardEvent| {
+    let onkeydown = cx.link.batch_callback(|e: KeyboardEvent| {
         let msg = match e.key().as_str() {
-            "Enter" if !e.is_composing() => ConsoleMsg::Entered,
+            "Enter" if !e.is_composing() => ConsoleMsg::Submit,
             "ArrowUp" => ConsoleMsg::Earlier,
             "ArrowDown" => ConsoleMsg::Later,
             // On an empty line, Tab moves the focus as usual.
             "Tab" if !e.shift_key() && !platform::value_of_key(&e).trim().is_empty() => {
                 ConsoleMsg::Complete
             }
-            "c" if e.ctrl_key() => ConsoleMsg::Interrupted,
+            "c" if e.ctrl_key() => ConsoleMsg::Interrupt,
             _ => return None,
         };
         e.prevent_default();
         Some(Event::Page(Msg::Console(msg)))
     });
-    let pieces = PIECES.into_iter().map(|piece| {
+    let pieces = SNIPPETS.into_iter().map(|piece| {
         html! {
-            <button onclick={s.on(Msg::Console(ConsoleMsg::Piece(piece)))}>{ piece }</button>
+            <button onclick={cx.on(Msg::Console(ConsoleMsg::Append(piece)))}>{ piece }</button>
         }
     });
     html! {
@@ -144,29 +144,29 @@ pub(super) fn entry(s: ViewContext<'_>) -> Html {
                     {oninput}
                     {onkeydown}
                 />
-                if s.run.picture.terminal != Terminal::Free {
-                    <button class="quiet mono" data-testid="console-end" onclick={s.on(Msg::Console(ConsoleMsg::Interrupted))}>{ "Ctrl+C" }</button>
+                if cx.run.picture.terminal != Terminal::Free {
+                    <button class="quiet mono" data-testid="console-end" onclick={cx.on(Msg::Console(ConsoleMsg::Interrupt))}>{ "Ctrl+C" }</button>
                 }
                 <button
                     class="quiet mono"
                     data-testid="console-follow"
-                    aria-pressed={page.console.follows.to_string()}
+                    aria-pressed={page.console.follows_redirects.to_string()}
                     title={t!(w, "console-follow")}
                     aria-label={t!(w, "console-follow")}
-                    onclick={s.on(Msg::Console(ConsoleMsg::FollowFlipped))}
+                    onclick={cx.on(Msg::Console(ConsoleMsg::ToggleFollowRedirects))}
                 >{ "-c" }</button>
             </div>
-            if !page.console.offers.is_empty() {
-                <p class="offers" data-testid="console-offers">{ page.console.offers.join("  ") }</p>
+            if !page.console.completions.is_empty() {
+                <p class="offers" data-testid="console-offers">{ page.console.completions.join("  ") }</p>
             }
-            { needle(s) }
-            { trouble(s) }
+            { slot_preview(cx) }
+            { input_error(cx) }
             if page.settings.narrow && page.tab == Tab::Console {
                 <div class="console-pieces" role="group" aria-label={t!(w, "console-pieces")}>
                     { for pieces }
                     <button
                         aria-label={t!(w, "console-earlier")}
-                        onclick={s.on(Msg::Console(ConsoleMsg::Earlier))}
+                        onclick={cx.on(Msg::Console(ConsoleMsg::Earlier))}
                     >{ "↑" }</button>
                 </div>
             }
@@ -175,13 +175,15 @@ pub(super) fn entry(s: ViewContext<'_>) -> Html {
 }
 
 /// Renders a command or a reply. Known errors get an explanation.
-fn one(s: ViewContext<'_>, record: &Record) -> Option<Html> {
+fn transcript_entry(cx: ViewContext<'_>, record: &Record) -> Option<Html> {
     match &record.what {
         What::Did(Action::Command(host, args)) => {
-            let port = s.run.picture.port(*host);
-            let shard = s.run.scene.node(*host).and_then(|node| node.shard);
-            let args: Vec<String> =
-                args.iter().map(|word| quoted(&spelt_out(&s.run.picture, word))).collect();
+            let port = cx.run.picture.port(*host);
+            let shard = cx.run.scene.node(*host).and_then(|node| node.shard);
+            let args: Vec<String> = args
+                .iter()
+                .map(|word| quote_arg(&expand_node_ref(&cx.run.picture, word)))
+                .collect();
             Some(html! {
                 <button
                     key={record.seq.to_string()}
@@ -189,7 +191,7 @@ fn one(s: ViewContext<'_>, record: &Record) -> Option<Html> {
                     data-testid="console-typed"
                     data-node={port.to_string()}
                     title={record.at.to_string()}
-                    onclick={s.on(Msg::Clock(ClockMsg::ToRecord(record.seq, record.at)))}
+                    onclick={cx.on(Msg::Clock(ClockMsg::ToRecord(record.seq, record.at)))}
                 >
                     <span class="console-at">{ format!("127.0.0.1:{port}>") }</span>
                     { " " }{ args.join(" ") }
@@ -202,16 +204,16 @@ fn one(s: ViewContext<'_>, record: &Record) -> Option<Html> {
                 class="console-typed shard-none"
                 data-testid="console-typed"
                 title={record.at.to_string()}
-                onclick={s.on(Msg::Clock(ClockMsg::ToRecord(record.seq, record.at)))}
-            ><span class="console-at">{ "$" }</span>{ " " }{ manager_line(&s.run.picture, args) }</button>
+                onclick={cx.on(Msg::Clock(ClockMsg::ToRecord(record.seq, record.at)))}
+            ><span class="console-at">{ "$" }</span>{ " " }{ manager_line(&cx.run.picture, args) }</button>
         }),
         What::Answer(text) => {
             let error = text.starts_with("(error)");
-            let follows = s.page.console.follows && text.starts_with("(error) MOVED");
+            let follows = cx.page.console.follows_redirects && text.starts_with("(error) MOVED");
             Some(html! {
                 <div key={record.seq.to_string()} class="console-answer">
-                    <pre data-testid="console-answer" data-error={error.to_string()}>{ for text.lines().map(answer_line) }</pre>
-                    if let Some(gloss) = gloss(s.words, text).filter(|_| !follows) { <p class="gloss">{ gloss }</p> }
+                    <pre data-testid="console-answer" data-error={error.to_string()}>{ for text.lines().map(reply_line) }</pre>
+                    if let Some(gloss) = explain_error(cx.messages, text).filter(|_| !follows) { <p class="gloss">{ gloss }</p> }
                 </div>
             })
         }
@@ -221,7 +223,7 @@ fn one(s: ViewContext<'_>, record: &Record) -> Option<Html> {
 
 /// Renders one line of a reply. Only the first 8 of a node ID's 40 characters are visible; the rest
 /// stay in the DOM so that they can be copied.
-fn answer_line(line: &str) -> Html {
+fn reply_line(line: &str) -> Html {
     let words = line.split(' ').enumerate().map(|(n, word)| {
         let space = if n == 0 { "" } else { " " };
         let is_id = word.len() == 40 && word.bytes().all(|b| b.is_ascii_hexdigit());
@@ -234,7 +236,7 @@ fn answer_line(line: &str) -> Html {
 }
 
 /// Quotes an argument if it is empty or contains spaces or quotes.
-pub(super) fn quoted(word: &str) -> String {
+pub(super) fn quote_arg(word: &str) -> String {
     if word.is_empty() || word.contains([' ', '"', '\'']) {
         format!("\"{}\"", word.replace('\\', "\\\\").replace('"', "\\\""))
     } else {
@@ -243,7 +245,7 @@ pub(super) fn quoted(word: &str) -> String {
 }
 
 /// Returns a beginner's explanation of an error reply.
-pub(super) fn gloss(w: &Messages, answer: &str) -> Option<String> {
+pub(super) fn explain_error(w: &Messages, answer: &str) -> Option<String> {
     let error = answer.strip_prefix("(error) ")?;
     Some(match error.split(' ').next()? {
         "MOVED" => t!(w, "gloss-moved"),
@@ -261,11 +263,11 @@ pub(super) fn gloss(w: &Messages, answer: &str) -> Option<String> {
 }
 
 /// Shows the hash, slot and owner of the key being typed.
-fn needle(s: ViewContext<'_>) -> Html {
-    let Some(needle) = s.page.console.needle() else { return Html::default() };
+fn slot_preview(cx: ViewContext<'_>) -> Html {
+    let Some(needle) = cx.page.console.key_location() else { return Html::default() };
     let slot = needle.slot.get();
     let segment =
-        s.run.scene.ruler.iter().find(|segment| (segment.from..=segment.to).contains(&slot));
+        cx.run.scene.ruler.iter().find(|segment| (segment.from..=segment.to).contains(&slot));
     let owner = segment.and_then(|segment| Some((segment.owner?, segment.shard)));
     let [before, hashed, after] = &needle.key;
     html! {
@@ -273,15 +275,15 @@ fn needle(s: ViewContext<'_>) -> Html {
             <span class="dim">{ before }</span><u>{ hashed }</u><span class="dim">{ after }</span>
             { format!(" → CRC16 0x{:04X} → mod 16384 → ", needle.crc) }<b>{ slot }</b>
             if let Some((host, shard)) = owner {
-                { format!(" → {} ({})", letter(shard), s.run.picture.port(host)) }
+                { format!(" → {} ({})", shard_letter(shard), cx.run.picture.port(host)) }
             }
         </p>
     }
 }
 
-fn trouble(s: ViewContext<'_>) -> Html {
-    let w = s.words;
-    let text = match s.page.console.trouble {
+fn input_error(cx: ViewContext<'_>) -> Html {
+    let w = cx.messages;
+    let text = match cx.page.console.error {
         None => return Html::default(),
         Some(ConsoleError::Quotes) => t!(w, "console-quotes"),
         Some(ConsoleError::NoSuchPort) => t!(w, "console-no-port"),

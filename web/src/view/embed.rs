@@ -6,20 +6,20 @@ use super::{ViewContext, projector, sentence, stage, status, timeline};
 use crate::{model::Msg, t};
 
 /// Renders the embedded Lab.
-pub(super) fn excerpt(s: ViewContext<'_>, canvas: &NodeRef) -> Html {
+pub(super) fn embedded_lab(cx: ViewContext<'_>, canvas: &NodeRef) -> Html {
     // The selected node's status takes priority.
-    let (lead, headline) =
-        status::of_selected(s).map_or_else(|| projector::says(s), |headline| (None, headline));
+    let (lead, headline) = status::describe_selected(cx)
+        .map_or_else(|| projector::captions(cx), |headline| (None, headline));
     html! {
         <>
-            { stage::stage(s, canvas) }
+            { stage::stage(cx, canvas) }
             <main class="text-column excerpt">
                 <div class="narration" aria-live="polite">
-                    { for lead.map(|text| html! { <p class="aside">{ sentence(s, &text) }</p> }) }
-                    <p class="say" data-testid="now">{ sentence(s, &headline) }</p>
+                    { for lead.map(|text| html! { <p class="aside">{ sentence(cx, &text) }</p> }) }
+                    <p class="say" data-testid="now">{ sentence(cx, &headline) }</p>
                 </div>
-                { timeline::transport(s) }
-                <button class="link" data-testid="in-full" onclick={s.on(Msg::WantedInFull)}>{ t!(s.words, "in-full") }</button>
+                { timeline::playback_controls(cx) }
+                <button class="link" data-testid="in-full" onclick={cx.on(Msg::OpenFullPage)}>{ t!(cx.messages, "in-full") }</button>
             </main>
         </>
     }

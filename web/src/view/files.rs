@@ -4,20 +4,20 @@ use yew::prelude::*;
 
 use super::ViewContext;
 use crate::{
-    i18n::{Messages, seconds},
+    i18n::{Messages, format_seconds},
     model::{Export, Msg, Page},
     paint, platform,
-    scene::{message_animations, pen::Sketch},
+    scene::{message_animations, pen::SvgWriter},
     t,
 };
 
 /// Renders a button with a description for each export.
-pub(super) fn files(s: ViewContext<'_>) -> Html {
-    let w = s.words;
-    let (from, to) = s.page.drawn_span();
-    let (from, to) = (seconds(from.as_millis()), seconds(to.as_millis()));
+pub(super) fn export_dialog(cx: ViewContext<'_>) -> Html {
+    let w = cx.messages;
+    let (from, to) = cx.page.diagram_span();
+    let (from, to) = (format_seconds(from.as_millis()), format_seconds(to.as_millis()));
     let file = |id: &'static str, what: Export, name: String, about: String| {
-        html! { <button class="link-card" data-testid={id} onclick={s.on(Msg::FileWanted(what))}><b>{ name }</b>{ about }</button> }
+        html! { <button class="link-card" data-testid={id} onclick={cx.on(Msg::Export(what))}><b>{ name }</b>{ about }</button> }
     };
     html! {
         <div class="files">
@@ -31,22 +31,23 @@ pub(super) fn files(s: ViewContext<'_>) -> Html {
 /// Generates an export and starts its download.
 pub(super) fn save(export: Export, page: &Page, messages: &Messages) {
     let (name, bytes) = match export {
-        Export::Picture => match platform::stage_svg(&in_front(page, messages)) {
+        Export::Picture => match platform::stage_svg(&overlay_svg(page, messages)) {
             Some(picture) => ("cluster.svg", picture.into_bytes()),
             None => return,
         },
         Export::Diagram => ("messages.svg", page.diagram(messages).into_bytes()),
         Export::Logs => ("logs.zip", page.logs()),
     };
-    platform::save(name, &bytes);
+    platform::download(name, &bytes);
 }
 
 /// Returns SVG for the layers above the stage: messages in flight, and the viewpoint label.
-fn in_front(page: &Page, messages: &Messages) -> String {
-    let mut dots = message_animations::still(&page.run.scene, &page.flights(), page.run.sim.now());
-    dots.retain(|dot| page.staging.carries(dot.ink));
-    let mut sketch = Sketch { svg: paint::sketch(&dots, page) };
-    if let Some(observer) = page.run.scene.eyes {
+fn overlay_svg(page: &Page, messages: &Messages) -> String {
+    let mut dots =
+        message_animations::paused_dots(&page.run.scene, &page.flights(), page.run.sim.now());
+    dots.retain(|dot| page.staging.shows_message(dot.kind));
+    let mut sketch = SvgWriter { svg: paint::to_svg(&dots, page) };
+    if let Some(observer) = page.run.scene.viewpoint {
         let observer = t!(messages, "eyes-of", port = page.run.picture.port(observer).to_string());
         sketch.text((40.0, 124.0), "font-size=\"14\"", &observer);
     }

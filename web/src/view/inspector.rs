@@ -18,7 +18,7 @@ const TABS: [(Tab, &str); 6] = [
 ];
 
 /// Renders the tabs that pass `is_needed`, with `open` selected.
-pub(super) fn tabs(s: ViewContext<'_>, open: Tab, is_needed: &dyn Fn(Tab) -> bool) -> Html {
+pub(super) fn tabs(cx: ViewContext<'_>, open: Tab, is_needed: &dyn Fn(Tab) -> bool) -> Html {
     let tab = |(tab, id): (Tab, &'static str)| {
         html! {
             <button
@@ -26,33 +26,36 @@ pub(super) fn tabs(s: ViewContext<'_>, open: Tab, is_needed: &dyn Fn(Tab) -> boo
                 data-testid={id}
                 aria-selected={(open == tab).to_string()}
                 aria-controls="reading"
-                onclick={s.on(Msg::TabChosen(tab))}
-            >{ s.words.say(id, &[]) }</button>
+                onclick={cx.on(Msg::SelectTab(tab))}
+            >{ cx.messages.format(id, &[]) }</button>
         }
     };
     let needed = TABS.into_iter().filter(|(tab, _)| is_needed(*tab));
-    html! { <div class="views" role="tablist" aria-label={t!(s.words, "inspector")}>{ for needed.map(tab) }</div> }
+    html! { <div class="views" role="tablist" aria-label={t!(cx.messages, "inspector")}>{ for needed.map(tab) }</div> }
 }
 
 /// Renders the tab bar and the selected panel.
-pub(super) fn inspector(s: ViewContext<'_>) -> Html {
-    let page = s.page;
+pub(super) fn inspector(cx: ViewContext<'_>) -> Html {
+    let page = cx.page;
     let is_needed = |tab: Tab| {
         let is_usual = matches!(tab, Tab::Node | Tab::Why) || tab == page.tab;
-        is_usual || page.focus().is_none_or(|lab_task| lab_task.types && tab == Tab::Console)
+        is_usual
+            || page
+                .limiting_task()
+                .is_none_or(|lab_task| lab_task.needs_console && tab == Tab::Console)
     };
     let body = match page.tab {
-        Tab::Node => status::now(s),
-        Tab::Why => why::why(s),
-        Tab::Writes => writes::writes(s),
-        Tab::Matrix => matrix::matrix(s),
-        Tab::Log => log::log(s),
-        Tab::Console => console::said(s),
+        Tab::Node => status::status_panel(cx),
+        Tab::Why => why::why(cx),
+        Tab::Writes => writes::writes(cx),
+        Tab::Matrix => matrix::matrix(cx),
+        Tab::Log => log::log(cx),
+        Tab::Console => console::transcript(cx),
     };
     html! {
         <>
-            { tabs(s, page.tab, &is_needed) }
-            <div class={classes!("reading", tab_name(page.tab))} id="reading" role="tabpanel" tabindex="0">{ body }{ for status::lab_task(s) }</div>
+            { tabs(cx, page.tab, &is_needed) }
+            <div class={classes!("reading", tab_name(page.tab))} id="reading" role="tabpanel" tabindex="0">{ body }{ for status::lab_task(cx) }</div>
         </>
     }
 }

@@ -4,41 +4,41 @@ use yew::prelude::*;
 
 use super::{
     ViewContext, clients, compare, console, embed, inspector, lab_actions, projector, stage,
-    timeline, twins, versions,
+    timeline, version_comparison, versions,
 };
 use crate::{model::Tab, t};
 
 /// Renders the Lab, or its comparison, embedded or projector variant.
-pub(super) fn lab(s: ViewContext<'_>, canvas: &NodeRef, other: &NodeRef) -> Html {
-    if let Some(twin) = s.run.twin() {
-        return twins::twins(s, twin, canvas, other);
+pub(super) fn lab(cx: ViewContext<'_>, canvas: &NodeRef, other: &NodeRef) -> Html {
+    if let Some(twin) = cx.run.twin() {
+        return version_comparison::version_comparison(cx, twin, canvas, other);
     }
-    if let Some(beside) = s.run.other() {
-        return compare::compare(s, beside, canvas, other);
+    if let Some(beside) = cx.run.other() {
+        return compare::compare(cx, beside, canvas, other);
     }
-    if s.page.settings.excerpt {
-        return embed::excerpt(s, canvas);
+    if cx.page.settings.embedded {
+        return embed::embedded_lab(cx, canvas);
     }
-    if s.page.settings.on_wall() {
-        return projector::wall(s, canvas);
+    if cx.page.settings.is_projected() {
+        return projector::projector_screen(cx, canvas);
     }
     html! {
         <>
             <main class="text-column lab-column">
-                <h1 class="unseen">{ t!(s.words, "lab") }</h1>
-                { inspector::inspector(s) }
+                <h1 class="unseen">{ t!(cx.messages, "lab") }</h1>
+                { inspector::inspector(cx) }
                 <div class="action-area">
-                    { lab_actions::powers(s) }
-                    if s.page.tab == Tab::Console || s.page.focus().is_none_or(|lab_task| lab_task.types) { { console::entry(s) } }
+                    { lab_actions::action_panel(cx) }
+                    if cx.page.tab == Tab::Console || cx.page.limiting_task().is_none_or(|lab_task| lab_task.needs_console) { { console::input_line(cx) } }
                 </div>
-                if s.page.settings.narrow { { timeline::futures(s) } }
-                if s.page.settings.narrow { { versions::sign(s) } }
-                { timeline::transport(s) }
+                if cx.page.settings.narrow { { timeline::branch_selector(cx) } }
+                if cx.page.settings.narrow { { versions::version_button(cx) } }
+                { timeline::playback_controls(cx) }
             </main>
-            if !s.page.settings.narrow { { versions::sign(s) } }
-            { stage::stage(s, canvas) }
-            { timeline::timeline(s) }
-            { clients::clients(s) }
+            if !cx.page.settings.narrow { { versions::version_button(cx) } }
+            { stage::stage(cx, canvas) }
+            { timeline::timeline(cx) }
+            { clients::clients(cx) }
         </>
     }
 }

@@ -10,8 +10,8 @@ use super::{ViewContext, app::Event, pasted_cluster};
 use crate::{
     i18n::reason,
     model::{
-        ClockMsg, Form, FormField, FormKind, FormMsg, Group, Msg, QuickAction, SETTINGS, Tool,
-        is_stranger, pasted_machines, usual,
+        ActionGroup, ClockMsg, Form, FormField, FormKind, FormMsg, Msg, QuickAction, SETTINGS,
+        Tool, default_setting, has_no_peers, pasted_machines,
     },
     platform,
     scene::Role,
@@ -25,38 +25,38 @@ struct LabAction {
     text: String,
     msg: Msg,
     /// Whether the button is enabled.
-    on: bool,
-    breaks: bool,
+    is_enabled: bool,
+    is_destructive: bool,
 }
 
 impl LabAction {
     fn new(id: &'static str, key: &'static str, text: String, msg: Msg, on: bool) -> Self {
-        Self { id, key, text, msg, on, breaks: false }
+        Self { id, key, text, msg, is_enabled: on, is_destructive: false }
     }
 
-    fn asks(id: &'static str, text: String, asks: FormKind, on: bool) -> Self {
-        Self::new(id, "", text, Msg::Form(FormMsg::Opened(asks)), on)
+    fn with_form(id: &'static str, text: String, asks: FormKind, on: bool) -> Self {
+        Self::new(id, "", text, Msg::Form(FormMsg::Open(asks)), on)
     }
 }
 
 /// Renders the group tabs and the selected group's buttons. An open form or an active tool replaces
 /// them.
-pub(super) fn powers(s: ViewContext<'_>) -> Html {
-    let page = s.page;
-    if let Some(form) = &s.run.form {
-        return if form.asks == FormKind::Own {
-            pasted_cluster::own(s, form)
+pub(super) fn action_panel(cx: ViewContext<'_>) -> Html {
+    let page = cx.page;
+    if let Some(form) = &cx.run.form {
+        return if form.kind == FormKind::PastedCluster {
+            pasted_cluster::paste_form(cx, form)
         } else {
-            sentence(s, form)
+            action_form(cx, form)
         };
     }
-    if s.run.tool != Tool::None {
-        return help(s);
+    if cx.run.tool != Tool::None {
+        return tool_help(cx);
     }
-    let group = |group: Group| {
-        let text = match (group, s.run.selected) {
-            (Group::Server, Some(host)) => s.run.picture.port(host).to_string(),
-            _ => s.words.say(&format!("group-{}", group.id()), &[]),
+    let group = |group: ActionGroup| {
+        let text = match (group, cx.run.selected) {
+            (ActionGroup::Server, Some(host)) => cx.run.picture.port(host).to_string(),
+            _ => cx.messages.format(&format!("group-{}", group.id()), &[]),
         };
         html! {
             <button
@@ -64,73 +64,87 @@ pub(super) fn powers(s: ViewContext<'_>) -> Html {
                 data-testid="group"
                 data-group={group.id()}
                 aria-selected={(page.group == group).to_string()}
-                onclick={s.on(Msg::GroupChosen(group))}
+                onclick={cx.on(Msg::SelectGroup(group))}
             >{ text }</button>
         }
     };
     let list = match page.group {
-        Group::Server => of_server(s),
-        Group::Cluster => of_cluster(s),
-        Group::Network => of_network(s),
-        Group::Programs => of_programs(s),
-        Group::Settings => of_settings(s),
-        Group::Rules => {
-            vec![LabAction::asks("action-rule", t!(s.words, "take-out"), FormKind::Rule, true)]
+        ActionGroup::Server => server_actions(cx),
+        ActionGroup::Cluster => cluster_actions(cx),
+        ActionGroup::Network => network_actions(cx),
+        ActionGroup::Apps => client_actions(cx),
+        ActionGroup::Settings => setting_actions(cx),
+        ActionGroup::Rules => {
+            vec![LabAction::with_form(
+                "action-rule",
+                t!(cx.messages, "take-out"),
+                FormKind::DisableRule,
+                true,
+            )]
         }
     };
     let button = |action: LabAction| {
         html! {
             <button
-                class={classes!("lab-action", action.breaks.then_some("breaks"))}
+                class={classes!("lab-action", action.is_destructive.then_some("breaks"))}
                 data-testid={action.id}
-                disabled={!action.on}
+                disabled={!action.is_enabled}
                 aria-keyshortcuts={(!action.key.is_empty()).then_some(action.key)}
-                onclick={s.on(action.msg)}
+                onclick={cx.on(action.msg)}
             ><span>{ action.text }</span>if !action.key.is_empty() { <kbd>{ action.key }</kbd> }</button>
         }
     };
     html! {
-        <section class="lab-actions" aria-label={t!(s.words, "tools")}>
-            <div class="groups" role="tablist">{ for Group::ALL.into_iter().filter(|it| page.shows_group(*it)).map(group) }</div>
+        <section class="lab-actions" aria-label={t!(cx.messages, "tools")}>
+            <div class="groups" role="tablist">{ for ActionGroup::ALL.into_iter().filter(|it| page.shows_group(*it)).map(group) }</div>
             <div class="tools">
                 { for list.into_iter().map(button) }
-                if page.group == Group::Rules { { promises(s) } }
+                if page.group == ActionGroup::Rules { { invariant_list(cx) } }
             </div>
         </section>
     }
 }
 
 /// Lists the cluster invariants, and whether each has held so far.
-fn promises(s: ViewContext<'_>) -> Html {
+fn invariant_list(cx: ViewContext<'_>) -> Html {
     let line = |invariant: Invariant| {
-        let broken = s.run.picture.broken.contains(&invariant);
+        let broken = cx.run.picture.violated.contains(&invariant);
         let state = if broken { InvariantState::No } else { InvariantState::Yes };
-        line(s, invariant, state, reason::promise(s.words, invariant))
+        invariant_row(cx, invariant, state, reason::describe_invariant(cx.messages, invariant))
     };
     html! { <div class="promises">{ for Invariant::AT_ONCE.into_iter().map(line) }</div> }
 }
 
 /// Renders an invariant with its state spelled out.
-pub(super) fn promised(s: ViewContext<'_>, promise: Invariant, state: InvariantState) -> Html {
-    let (w, what) = (s.words, reason::promise(s.words, promise));
+pub(super) fn invariant_status(
+    cx: ViewContext<'_>,
+    promise: Invariant,
+    state: InvariantState,
+) -> Html {
+    let (w, what) = (cx.messages, reason::describe_invariant(cx.messages, promise));
     let text = match state {
         InvariantState::Yes => t!(w, "promise-kept", what = what),
         InvariantState::No => t!(w, "promise-broken", what = what),
         InvariantState::Open => t!(w, "promise-open", what = what),
     };
-    line(s, promise, state, text)
+    invariant_row(cx, promise, state, text)
 }
 
-fn line(s: ViewContext<'_>, promise: Invariant, status: InvariantState, text: String) -> Html {
+fn invariant_row(
+    cx: ViewContext<'_>,
+    promise: Invariant,
+    status: InvariantState,
+    text: String,
+) -> Html {
     let (state, sign) = match status {
         InvariantState::Yes => ("kept", "✓"),
         InvariantState::No => ("broken", "✗"),
         InvariantState::Open => ("open", "…"),
     };
-    let items = s.run.sim.history().items().iter();
+    let items = cx.run.sim.history().records().iter();
     let broken =
         items.clone().find(|r| matches!(r.what, What::Violation(one, _) if one == promise));
-    let onclick = broken.map(|r| s.on(Msg::Clock(ClockMsg::ToRecord(r.seq, r.at))));
+    let onclick = broken.map(|r| cx.on(Msg::Clock(ClockMsg::ToRecord(r.seq, r.at))));
     html! {
         <p class={classes!("promise", state)} data-testid="promise" data-promise={promise.id()} data-state={state}>
             { sign }{ " " }
@@ -140,58 +154,58 @@ fn line(s: ViewContext<'_>, promise: Invariant, status: InvariantState, text: St
 }
 
 /// Renders the reduced set of node actions that lessons offer, plus heal and undo.
-pub(super) fn of_server_basic(s: ViewContext<'_>) -> Html {
-    let list = of_server(s)
+pub(super) fn basic_action_panel(cx: ViewContext<'_>) -> Html {
+    let list = server_actions(cx)
         .into_iter()
         .filter(|action| action.id != "action-follow" && action.id != "action-hand-over");
-    let can_heal = !s.run.picture.cuts.is_empty() || !s.run.picture.wall.is_empty();
+    let can_heal = !cx.run.picture.cuts.is_empty() || !cx.run.picture.partition.is_empty();
     let heal = LabAction::new(
         "action-heal",
         "",
-        t!(s.words, "heal"),
-        Msg::Did(QuickAction::Heal),
+        t!(cx.messages, "heal"),
+        Msg::QuickAction(QuickAction::Heal),
         can_heal,
     );
-    let undo = s.run.branches.can_undo(&s.run.sim);
+    let undo = cx.run.branches.can_undo(&cx.run.sim);
     let undo = LabAction::new(
         "action-undo",
         "Ctrl+Z",
-        t!(s.words, "undo"),
-        Msg::Did(QuickAction::Undo),
+        t!(cx.messages, "undo"),
+        Msg::QuickAction(QuickAction::Undo),
         undo,
     );
     let button = |action: LabAction| {
         html! {
-            <button data-testid={action.id} disabled={!action.on} onclick={s.on(action.msg)}><span>{ action.text }</span></button>
+            <button data-testid={action.id} disabled={!action.is_enabled} onclick={cx.on(action.msg)}><span>{ action.text }</span></button>
         }
     };
-    if s.run.tool != Tool::None {
-        return help(s);
+    if cx.run.tool != Tool::None {
+        return tool_help(cx);
     }
     // Always show this line, so that selecting a node does not shift the buttons.
-    let chosen = s.run.selected.map(|host| s.run.picture.port(host).to_string());
+    let chosen = cx.run.selected.map(|host| cx.run.picture.port(host).to_string());
     let chosen = match chosen {
-        Some(port) => t!(s.words, "chosen-is", port = port),
-        None => t!(s.words, "choose-node"),
+        Some(port) => t!(cx.messages, "chosen-is", port = port),
+        None => t!(cx.messages, "choose-node"),
     };
     html! {
-        <section class="tools" aria-label={t!(s.words, "tools")}>
+        <section class="tools" aria-label={t!(cx.messages, "tools")}>
             <span class="chosen none">{ chosen }</span>
             { for list.chain([heal, undo]).map(button) }
         </section>
     }
 }
 
-fn of_server(s: ViewContext<'_>) -> Vec<LabAction> {
-    let w = s.words;
-    let machine = s.run.selected.and_then(|h| s.run.picture.hosts.get(usize::from(h.0)));
+fn server_actions(cx: ViewContext<'_>) -> Vec<LabAction> {
+    let w = cx.messages;
+    let machine = cx.run.selected.and_then(|h| cx.run.picture.hosts.get(usize::from(h.0)));
     let port = machine.map_or_else(String::new, |m| m.port.to_string());
     // Without a selection, the action applies to the next node clicked.
     let up = machine.is_none_or(|m| m.up);
-    let did = Msg::Did;
+    let did = Msg::QuickAction;
     let replica =
-        s.run.selected.and_then(|h| s.run.scene.node(h)).is_some_and(|n| n.role == Role::Replica);
-    let has_replicas = s.run.scene.nodes.iter().any(|n| n.role == Role::Replica && n.up);
+        cx.run.selected.and_then(|h| cx.run.scene.node(h)).is_some_and(|n| n.role == Role::Replica);
+    let has_replicas = cx.run.scene.nodes.iter().any(|n| n.role == Role::Replica && n.up);
     let first = if machine.is_some_and(|m| !m.up) {
         LabAction::new(
             "action-restart",
@@ -208,15 +222,17 @@ fn of_server(s: ViewContext<'_>) -> Vec<LabAction> {
             did(QuickAction::Kill),
             up,
         );
-        LabAction { breaks: machine.is_some_and(|m| m.up), ..kill }
+        LabAction { is_destructive: machine.is_some_and(|m| m.up), ..kill }
     };
     let freeze = if machine.is_some_and(|m| m.frozen) {
         LabAction::new("action-thaw", "Z", t!(w, "thaw"), did(QuickAction::Freeze), up)
     } else {
         LabAction::new("action-freeze", "Z", t!(w, "freeze"), did(QuickAction::Freeze), up)
     };
-    let cut =
-        s.run.selected.is_some_and(|h| s.run.picture.cuts.iter().any(|(a, b)| *a == h || *b == h));
+    let cut = cx
+        .run
+        .selected
+        .is_some_and(|h| cx.run.picture.cuts.iter().any(|(a, b)| *a == h || *b == h));
     let link = if cut { t!(w, "link-join") } else { t!(w, "link") };
     let hand_over = if replica { t!(w, "take-over") } else { t!(w, "hand-over") };
     // This goes last, so that no other button slides under the pointer when it disappears.
@@ -226,71 +242,97 @@ fn of_server(s: ViewContext<'_>) -> Vec<LabAction> {
     let usual = [
         first,
         freeze,
-        LabAction::asks("action-hand-over", hand_over, FormKind::HandOver, has_replicas),
-        LabAction::asks("action-follow", t!(w, "follow"), FormKind::Follow, up),
+        LabAction::with_form("action-hand-over", hand_over, FormKind::Failover, has_replicas),
+        LabAction::with_form("action-follow", t!(w, "follow"), FormKind::Replicate, up),
         LabAction::new("action-link", "X", link, did(QuickAction::Link), true),
-        LabAction::new("action-wall", "P", t!(w, "wall"), did(QuickAction::Wall), true),
+        LabAction::new("action-wall", "P", t!(w, "wall"), did(QuickAction::Partition), true),
     ];
     usual.into_iter().chain(free_disk).collect()
 }
 
-fn of_cluster(s: ViewContext<'_>) -> Vec<LabAction> {
-    let w = s.words;
-    let is_outsider = s.run.selected.is_some_and(|host| is_stranger(&s.run.picture, host));
+fn cluster_actions(cx: ViewContext<'_>) -> Vec<LabAction> {
+    let w = cx.messages;
+    let is_outsider = cx.run.selected.is_some_and(|host| has_no_peers(&cx.run.picture, host));
     let leave = if is_outsider {
         LabAction::new(
             "action-off",
             "",
             t!(w, "switch-off"),
-            Msg::Did(QuickAction::SwitchOff),
+            Msg::QuickAction(QuickAction::Remove),
             true,
         )
     } else {
-        LabAction::asks("action-leave", t!(w, "leave"), FormKind::Leave, true)
+        LabAction::with_form("action-leave", t!(w, "leave"), FormKind::RemoveNode, true)
     };
-    let share = if s.run.scene.voters == 0 {
-        LabAction::new("action-create", "", t!(w, "create"), Msg::Did(QuickAction::Create), true)
+    let share = if cx.run.scene.voters == 0 {
+        LabAction::new(
+            "action-create",
+            "",
+            t!(w, "create"),
+            Msg::QuickAction(QuickAction::Create),
+            true,
+        )
     } else {
-        LabAction::new("action-balance", "", t!(w, "balance"), Msg::Did(QuickAction::Balance), true)
+        LabAction::new(
+            "action-balance",
+            "",
+            t!(w, "balance"),
+            Msg::QuickAction(QuickAction::Rebalance),
+            true,
+        )
     };
     vec![
-        LabAction::asks("action-join", t!(w, "join"), FormKind::Join, true),
+        LabAction::with_form("action-join", t!(w, "join"), FormKind::AddNode, true),
         leave,
-        LabAction::asks("action-move", t!(w, "move"), FormKind::Move, true),
+        LabAction::with_form("action-move", t!(w, "move"), FormKind::Reshard, true),
         share,
         LabAction::new(
             "action-restart-all",
             "",
             t!(w, "restart-all"),
-            Msg::Did(QuickAction::RestartAll),
+            Msg::QuickAction(QuickAction::RestartAll),
             true,
         ),
-        LabAction::asks("action-size", t!(w, "size"), FormKind::Size, true),
+        LabAction::with_form("action-size", t!(w, "size"), FormKind::Size, true),
     ]
 }
 
-fn of_network(s: ViewContext<'_>) -> Vec<LabAction> {
-    let (w, picture) = (s.words, &s.run.picture);
-    let can_heal = !picture.cuts.is_empty() || !picture.wall.is_empty() || s.page.run.is_slowed();
+fn network_actions(cx: ViewContext<'_>) -> Vec<LabAction> {
+    let (w, picture) = (cx.messages, &cx.run.picture);
+    let can_heal = !picture.cuts.is_empty()
+        || !picture.partition.is_empty()
+        || cx.page.run.has_degraded_link();
     vec![
-        LabAction::asks("action-slow", t!(w, "slow"), FormKind::Slow, true),
-        LabAction::asks("action-lossy", t!(w, "lossy"), FormKind::Lossy, true),
-        LabAction::asks("action-one-way", t!(w, "one-way"), FormKind::OneWay, true),
-        LabAction::new("action-wall", "P", t!(w, "wall"), Msg::Did(QuickAction::Wall), true),
-        LabAction::asks("action-machine", t!(w, "machine"), FormKind::Machine, true),
-        LabAction::new("action-heal", "", t!(w, "heal"), Msg::Did(QuickAction::Heal), can_heal),
+        LabAction::with_form("action-slow", t!(w, "slow"), FormKind::Latency, true),
+        LabAction::with_form("action-lossy", t!(w, "lossy"), FormKind::PacketLoss, true),
+        LabAction::with_form("action-one-way", t!(w, "one-way"), FormKind::OneWay, true),
+        LabAction::new(
+            "action-wall",
+            "P",
+            t!(w, "wall"),
+            Msg::QuickAction(QuickAction::Partition),
+            true,
+        ),
+        LabAction::with_form("action-machine", t!(w, "machine"), FormKind::Machine, true),
+        LabAction::new(
+            "action-heal",
+            "",
+            t!(w, "heal"),
+            Msg::QuickAction(QuickAction::Heal),
+            can_heal,
+        ),
     ]
 }
 
-fn of_programs(s: ViewContext<'_>) -> Vec<LabAction> {
-    let has_clients = s.run.picture.ledgers.iter().any(|ledger| !ledger.over);
+fn client_actions(cx: ViewContext<'_>) -> Vec<LabAction> {
+    let has_clients = cx.run.picture.ledgers.iter().any(|ledger| !ledger.over);
     vec![
-        LabAction::asks("action-program", t!(s.words, "program"), FormKind::Program, true),
+        LabAction::with_form("action-program", t!(cx.messages, "program"), FormKind::App, true),
         LabAction::new(
             "action-program-ends",
             "",
-            t!(s.words, "program-ends"),
-            Msg::Did(QuickAction::EndProgram),
+            t!(cx.messages, "program-ends"),
+            Msg::QuickAction(QuickAction::StopApp),
             has_clients,
         ),
     ]
@@ -300,20 +342,25 @@ fn of_programs(s: ViewContext<'_>) -> Vec<LabAction> {
 const SETTING_IDS: [&str; 6] =
     ["set-timeout", "set-coverage", "set-reads", "set-barrier", "set-validity", "set-no-failover"];
 
-fn of_settings(s: ViewContext<'_>) -> Vec<LabAction> {
+fn setting_actions(cx: ViewContext<'_>) -> Vec<LabAction> {
     let action = |(at, (name, _)): (usize, &(&str, _))| {
-        let now = t!(s.words, "setting-now", value = s.page.run.setting(name), usual = usual(name));
-        LabAction::asks(SETTING_IDS[at], format!("{name}\n{now}"), FormKind::Setting(at), true)
+        let now = t!(
+            cx.messages,
+            "setting-now",
+            value = cx.page.run.setting(name),
+            usual = default_setting(name)
+        );
+        LabAction::with_form(SETTING_IDS[at], format!("{name}\n{now}"), FormKind::Setting(at), true)
     };
     SETTINGS.iter().enumerate().map(action).collect()
 }
 
 /// Renders the instructions for the active tool.
-fn help(s: ViewContext<'_>) -> Html {
-    let w = s.words;
-    let cancel = html! { <button class="main quiet" onclick={s.on(Msg::LetGo)}>{ t!(w, "cancel") }</button> };
-    match &s.run.tool {
-        Tool::Aim(action) => html! {
+fn tool_help(cx: ViewContext<'_>) -> Html {
+    let w = cx.messages;
+    let cancel = html! { <button class="main quiet" onclick={cx.on(Msg::Dismiss)}>{ t!(w, "cancel") }</button> };
+    match &cx.run.tool {
+        Tool::PickNode(action) => html! {
             <section class="tool-help" data-testid="aim">
                 <p class="aside">{ match action {
                     QuickAction::Kill => t!(w, "aim-kill"),
@@ -323,21 +370,21 @@ fn help(s: ViewContext<'_>) -> Html {
                 { cancel }
             </section>
         },
-        Tool::Wall(_) => html! {
+        Tool::Partition(_) => html! {
             <section class="tool-help">
                 <p class="aside">{ t!(w, "wall-help") }</p>
                 <button
                     class="main"
                     data-testid="wall-apply"
-                    disabled={s.run.tool.groups().is_none()}
-                    onclick={s.on(Msg::WallBuilt)}
+                    disabled={cx.run.tool.groups().is_none()}
+                    onclick={cx.on(Msg::ConfirmPartition)}
                 >{ t!(w, "wall-apply") }</button>
                 { cancel }
             </section>
         },
         Tool::Link(from) => html! {
             <section class="tool-help">
-                <p class="aside">{ t!(w, "link-help", port = s.run.picture.port(*from).to_string()) }</p>
+                <p class="aside">{ t!(w, "link-help", port = cx.run.picture.port(*from).to_string()) }</p>
                 { cancel }
             </section>
         },
@@ -346,31 +393,32 @@ fn help(s: ViewContext<'_>) -> Html {
 }
 
 /// Delimits a field placeholder in a formatted message.
-const MARK: char = '\u{1}';
+const FIELD_DELIMITER: char = '\u{1}';
 
 /// Renders a form as a sentence with inline fields, in the translation's word order.
-fn sentence(s: ViewContext<'_>, form: &Form) -> Html {
-    let w = s.words;
-    let fields = form.gaps(s.page);
+fn action_form(cx: ViewContext<'_>, form: &Form) -> Html {
+    let w = cx.messages;
+    let fields = form.fields(cx.page);
     let placeholders: Vec<(&'static str, crate::i18n::Arg)> = ["a", "b", "c", "d"]
         .into_iter()
         .enumerate()
-        .map(|(at, name)| (name, format!("{MARK}{at}{MARK}").into()))
+        .map(|(at, name)| (name, format!("{FIELD_DELIMITER}{at}{FIELD_DELIMITER}").into()))
         .collect();
     // The fourth field, the migration method, exists only if the cluster supports two.
-    let id = if form.values.len() == 4 { "move-how" } else { form.asks.id() };
-    let text = w.say(&format!("form-{id}"), &placeholders);
-    let parts = text.split(MARK).enumerate().map(|(n, part)| {
+    let id = if form.values.len() == 4 { "move-how" } else { form.kind.id() };
+    let text = w.format(&format!("form-{id}"), &placeholders);
+    let parts = text.split(FIELD_DELIMITER).enumerate().map(|(n, part)| {
         let form_field = part.parse::<usize>().ok().filter(|_| n % 2 == 1);
         match form_field.and_then(|at| Some((at, fields.get(at)?, form.values.get(at)?))) {
-            Some((at, form_field, value)) => field(s, at, form_field, value),
+            Some((at, form_field, value)) => field(cx, at, form_field, value),
             None => html! { { part } },
         }
     });
-    let directive = match form.asks {
+    let directive = match form.kind {
         FormKind::Setting(at) => {
             SETTINGS.get(at).zip(SETTING_IDS.get(at)).map(|((name, _), id)| {
-                let about = t!(w, "setting-about", what = w.say(id, &[]), usual = usual(name));
+                let about =
+                    t!(w, "setting-about", what = w.format(id, &[]), usual = default_setting(name));
                 html! { <p class="directive"><code>{ *name }</code>{ about }</p> }
             })
         }
@@ -380,29 +428,29 @@ fn sentence(s: ViewContext<'_>, form: &Form) -> Html {
         <form
             class="sentence"
             data-testid="form"
-            data-asks={form.asks.id()}
-            onsubmit={s.link.callback(|e: SubmitEvent| {
+            data-asks={form.kind.id()}
+            onsubmit={cx.link.callback(|e: SubmitEvent| {
                 e.prevent_default();
-                Event::Page(Msg::Form(FormMsg::Done))
+                Event::Page(Msg::Form(FormMsg::Submit))
             })}
         >
             { for directive }
             <p class="aside">{ for parts }</p>
             <button type="submit" class="main" data-testid="form-done">{ t!(w, "do-it") }</button>
-            <button type="button" class="main quiet" data-testid="form-cancel" onclick={s.on(Msg::LetGo)}>{ t!(w, "cancel") }</button>
-            if form.asks == FormKind::Size {
-                <button type="button" class="link" data-testid="action-own" onclick={s.on(Msg::Form(FormMsg::Opened(FormKind::Own)))}>{ t!(w, "own") }</button>
+            <button type="button" class="main quiet" data-testid="form-cancel" onclick={cx.on(Msg::Dismiss)}>{ t!(w, "cancel") }</button>
+            if form.kind == FormKind::Size {
+                <button type="button" class="link" data-testid="action-own" onclick={cx.on(Msg::Form(FormMsg::Open(FormKind::PastedCluster)))}>{ t!(w, "own") }</button>
             }
         </form>
     }
 }
 
-fn field(s: ViewContext<'_>, at: usize, form_field: &FormField, value: &str) -> Html {
-    let filled = move |value: String| Event::Page(Msg::Form(FormMsg::Filled(at, value)));
+fn field(cx: ViewContext<'_>, at: usize, form_field: &FormField, value: &str) -> Html {
+    let filled = move |value: String| Event::Page(Msg::Form(FormMsg::SetField(at, value)));
     let options: Vec<(String, String)> = match form_field {
         FormField::Number(least, most) => {
             let oninput =
-                s.link.callback(move |e: InputEvent| filled(platform::value_of_input(&e)));
+                cx.link.callback(move |e: InputEvent| filled(platform::value_of_input(&e)));
             let (min, max) = (least.to_string(), most.to_string());
             return html! {
                 <input type="number" data-testid="form-gap" data-gap={at.to_string()} aria-label={format!("{min}–{max}")} {min} {max} value={value.to_owned()} {oninput} onfocus={|e: FocusEvent| platform::select_all(&e)} />
@@ -412,22 +460,24 @@ fn field(s: ViewContext<'_>, at: usize, form_field: &FormField, value: &str) -> 
         FormField::Machine => {
             let named = |(name, servers): (String, Vec<_>)| {
                 let ports: Vec<_> =
-                    servers.iter().map(|at| s.run.picture.port(*at).to_string()).collect();
+                    servers.iter().map(|at| cx.run.picture.port(*at).to_string()).collect();
                 (name.clone(), format!("{name} ({})", ports.join(", ")))
             };
-            pasted_machines(s.page).into_iter().map(named).collect()
+            pasted_machines(cx.page).into_iter().map(named).collect()
         }
         FormField::Rule => {
             let rules = GUARDS.iter().filter(|guard| **guard != "nothing");
-            rules.map(|guard| ((*guard).into(), reason::rule(s.words, guard))).collect()
+            rules
+                .map(|guard| ((*guard).into(), reason::describe_guard(cx.messages, guard)))
+                .collect()
         }
         FormField::Value(values) => values.iter().map(|v| ((*v).into(), (*v).into())).collect(),
         FormField::Choice(all) => {
-            let text = |id: &&str| s.words.say(&format!("choice-{id}"), &[]);
+            let text = |id: &&str| cx.messages.format(&format!("choice-{id}"), &[]);
             all.iter().map(|id| ((*id).into(), text(id))).collect()
         }
     };
-    let onchange = s.link.callback(move |e: yew::Event| filled(platform::value_of(&e)));
+    let onchange = cx.link.callback(move |e: yew::Event| filled(platform::value_of(&e)));
     html! {
         <select data-testid="form-gap" data-gap={at.to_string()} aria-label={value.to_owned()} {onchange}>
             { for options.into_iter().map(|(id, text)| html! { <option value={id.clone()} selected={id == value}>{ text }</option> }) }

@@ -2,17 +2,17 @@
 
 use slotscope_tutorial::{
     ActionButton, Check, Layer, LinkTarget, NextLink, Player, Press, Quiz, Screen as Step, Stop,
-    StopContent, Text, plain, texts,
+    StopContent, Text, plain_text, texts,
 };
 use yew::prelude::*;
 
 use super::{
-    ViewContext, album, app::Event, beats, console, lab_actions, prose::spans, sort, stage,
-    terminal, versions,
+    ViewContext, album, app::Event, console, lab_actions, lesson_blocks, prose::spans,
+    sorting_quiz, stage, terminal, versions,
 };
 use crate::{
-    i18n::{reason, seconds},
-    model::{ClockMsg, LessonMsg, Msg, Overlay, STORY, is_task},
+    i18n::{format_seconds, reason},
+    model::{ClockMsg, LessonMsg, Msg, Overlay, START_STORY_ID, is_task},
     platform,
     scene::NodeGlyph,
     source::history::MarkKind,
@@ -20,74 +20,74 @@ use crate::{
 };
 
 /// Playback that is sped up by at least this factor is labelled as shortened.
-const SHORTENED: u64 = 3;
+const MIN_LABELLED_SPEEDUP: u64 = 3;
 
-/// With more task buttons than this, they are laid out side by side and none is primary.
-const MANY: usize = 3;
+/// With more task buttons than this, they are laid out side by side and none is the main button.
+const MAX_MAIN_TASKS: usize = 3;
 
 /// The most bytes of text that fit above the buttons on a projector at the normal font size.
-const FULL: usize = 170;
+const MAX_PROJECTOR_TEXT_BYTES: usize = 170;
 
 /// Renders the text column and the stage.
-pub(super) fn sheet(s: ViewContext<'_>, canvas: &NodeRef) -> Html {
-    let lesson = &s.page.lesson;
+pub(super) fn lesson_screen(cx: ViewContext<'_>, canvas: &NodeRef) -> Html {
+    let lesson = &cx.page.lesson;
     let Some((player, stop)) = lesson.player.as_ref().zip(lesson.stop()) else {
         return html! {
             <>
-                <main class="text-column"><div class="narration"><p class="aside">{ t!(s.words, "lesson-loading") }</p></div></main>
-                { stage::stage(s, canvas) }
+                <main class="text-column"><div class="narration"><p class="aside">{ t!(cx.messages, "lesson-loading") }</p></div></main>
+                { stage::stage(cx, canvas) }
             </>
         };
     };
     let step = player.screen(stop);
-    let moves = lesson.motion.is_some();
+    let moves = lesson.transition.is_some();
     html! {
         <>
             <main
-                class={classes!("text-column", moves.then_some("moving"), is_full(step, stop).then_some("full"))}
-                lang={s.page.settings.lang.tag()}
+                class={classes!("text-column", moves.then_some("moving"), is_crowded(step, stop).then_some("full"))}
+                lang={cx.page.settings.lang.tag()}
                 data-testid="lesson"
                 data-lesson={player.lesson().id.clone()}
                 data-screen={step.id.clone()}
-                data-face={face_id(stop.face)}
-                data-moving={(moves || lesson.working).to_string()}
+                data-face={content_id(stop.content)}
+                data-moving={(moves || lesson.is_computing).to_string()}
                 data-ticks={player.ticks().len().to_string()}
             >
-                <div class="narration" aria-live="polite">{ told(s, step, stop) }</div>
-                <div class={classes!("action-area", has_many(step, stop).then_some("many"))}>
-                    { hand(s, step, stop) }
-                    if lesson.working { <p class="working">{ t!(s.words, "working") }</p> }
+                <div class="narration" aria-live="polite">{ narration(cx, step, stop) }</div>
+                <div class={classes!("action-area", has_many_tasks(step, stop).then_some("many"))}>
+                    { action_area(cx, step, stop) }
+                    if lesson.is_computing { <p class="working">{ t!(cx.messages, "working") }</p> }
                 </div>
-                { terminal::terminal(s, step, stop) }
-                { terminal::entry(s) }
-                { foot(s, stop) }
+                { terminal::terminal(cx, step, stop) }
+                { terminal::input_line(cx) }
+                { progress_footer(cx, stop) }
             </main>
-            { stage::stage(s, canvas) }
+            { stage::stage(cx, canvas) }
         </>
     }
 }
 
 /// Lists the facts that differ on the user's server version. Not shown with a question, because
 /// they could reveal the answer.
-fn otherwise(s: ViewContext<'_>, step: &Step, stop: &Stop) -> Html {
-    let mut all = texts(step, stop.face);
-    all.push(&step.leaves_out);
-    versions::otherwise(s, &all)
+fn version_notes(cx: ViewContext<'_>, step: &Step, stop: &Stop) -> Html {
+    let mut all = texts(step, stop.content);
+    all.push(&step.simplifications);
+    versions::differing_facts(cx, &all)
 }
 
 /// Whether the screen has so much content that a projector needs a smaller font.
-fn is_full(step: &Step, stop: &Stop) -> bool {
-    let length: usize = texts(step, stop.face).iter().map(|text| plain(text).len()).sum();
-    length > FULL || !step.doors.is_empty() || !step.command.is_empty()
+fn is_crowded(step: &Step, stop: &Stop) -> bool {
+    let length: usize = texts(step, stop.content).iter().map(|text| plain_text(text).len()).sum();
+    length > MAX_PROJECTOR_TEXT_BYTES || !step.next_links.is_empty() || !step.command.is_empty()
 }
 
-/// Whether the screen has too many task buttons for one to be primary.
-fn has_many(step: &Step, stop: &Stop) -> bool {
-    matches!(stop.face, StopContent::Told)
-        && step.deeds.iter().filter(|action| action.task.is_some()).count() > MANY
+/// Whether the screen has too many task buttons for one to be the main button.
+fn has_many_tasks(step: &Step, stop: &Stop) -> bool {
+    matches!(stop.content, StopContent::Told)
+        && step.buttons.iter().filter(|action| action.task.is_some()).count() > MAX_MAIN_TASKS
 }
 
-const fn face_id(face: StopContent) -> &'static str {
+const fn content_id(face: StopContent) -> &'static str {
     match face {
         StopContent::Told => "told",
         StopContent::Asked(_) => "asked",
@@ -96,24 +96,25 @@ const fn face_id(face: StopContent) -> &'static str {
 }
 
 /// Renders the headline and the text around it. During a transition, interim text replaces them.
-fn told(s: ViewContext<'_>, step: &Step, stop: &Stop) -> Html {
-    let render = |text: &Text| spans(s, stop, text);
-    let lesson = &s.page.lesson;
+fn narration(cx: ViewContext<'_>, step: &Step, stop: &Stop) -> Html {
+    let render = |text: &Text| spans(cx, stop, text);
+    let lesson = &cx.page.lesson;
     // After a typed command, keep the task visible.
     let is_pressed = |player: &&Player| !matches!(player.presses().last(), Some(Press::Line(_)));
-    if let Some((player, to)) = lesson.player.as_ref().filter(is_pressed).zip(lesson.way_to()) {
-        return html! { <h1 class="say" data-testid="meanwhile">{ render(&player.meanwhile(to)) }</h1> };
+    if let Some((player, to)) = lesson.player.as_ref().filter(is_pressed).zip(lesson.target_stop())
+    {
+        return html! { <h1 class="say" data-testid="meanwhile">{ render(&player.caption(to)) }</h1> };
     }
-    if !stop.found {
-        return html! { <p class="aside" data-testid="not-found">{ t!(s.words, "not-found") }</p> };
+    if !stop.is_reached {
+        return html! { <p class="aside" data-testid="not-found">{ t!(cx.messages, "not-found") }</p> };
     }
-    match stop.face {
+    match stop.content {
         StopContent::Asked(at) => {
             let Some(quiz) = step.quizzes.get(at) else { return Html::default() };
             let lead = match at {
-                _ if stop.missed => sort::why(s, quiz),
-                0 => step.told.clone(),
-                _ => vec![quiz.lead.clone()],
+                _ if stop.is_missorted => sorting_quiz::wrong_column_feedback(cx, quiz),
+                0 => step.paragraphs.clone(),
+                _ => vec![quiz.intro.clone()],
             };
             html! {
                 <>
@@ -127,43 +128,44 @@ fn told(s: ViewContext<'_>, step: &Step, stop: &Stop) -> Html {
             html! {
                 <>
                     <p class="aside" data-testid="outcome" data-right={(right == Some(choice)).to_string()}>
-                        { outcome(s, stop, quiz, choice, right) }
+                        { quiz_feedback(cx, stop, quiz, choice, right) }
                     </p>
-                    <h1 class="say">{ render(&quiz.rule) }</h1>
-                    { beats::command(step) }
-                    { for step.checks.iter().filter_map(|check| task(s, stop, check)) }
-                    { for album::album(s, stop) }
-                    { beats::leaves_out(s, step, stop) }
-                    { otherwise(s, step, stop) }
+                    <h1 class="say">{ render(&quiz.explanation) }</h1>
+                    { lesson_blocks::command(step) }
+                    { for step.checks.iter().filter_map(|check| task(cx, stop, check)) }
+                    { for album::album(cx, stop) }
+                    { lesson_blocks::limitations(cx, step, stop) }
+                    { version_notes(cx, step, stop) }
                 </>
             }
         }
         StopContent::Told => {
-            let verdict = s.page.lesson.player.as_ref().and_then(|player| player.verdict(stop));
+            let verdict =
+                cx.page.lesson.player.as_ref().and_then(|player| player.guess_feedback(stop));
             // Report a takeover only if the lesson shows elections.
-            let shows_takeover = s.page.lesson.is_free() && s.page.staging.shows(&Layer::Ballot);
-            let news = shows_takeover.then(|| news(s)).flatten();
-            let last = step.told.len().saturating_sub(1);
+            let shows_takeover = cx.page.lesson.is_free() && cx.page.staging.shows(&Layer::Ballot);
+            let news = shows_takeover.then(|| takeover_summary(cx)).flatten();
+            let last = step.paragraphs.len().saturating_sub(1);
             // Once the user starts on the album, drop the introduction to make space for the
             // refusals.
             let is_collecting =
-                step.checks.iter().any(|check| check.album) && !stop.done.is_empty();
+                step.checks.iter().any(|check| check.album) && !stop.ticked_buttons.is_empty();
             let from = if is_collecting { last } else { 0 };
             html! {
                 <>
                     { for verdict.map(|text| html! { <p class="aside">{ render(text) }</p> }) }
-                    { for step.told.iter().enumerate().skip(from).map(|(at, text)| if at == last {
-                        html! { <>{ beats::beats(s, step, stop) }<h1 class="say">{ render(text) }</h1></> }
+                    { for step.paragraphs.iter().enumerate().skip(from).map(|(at, text)| if at == last {
+                        html! { <>{ lesson_blocks::event_timeline(cx, step, stop) }<h1 class="say">{ render(text) }</h1></> }
                     } else {
                         html! { <p class="aside">{ render(text) }</p> }
                     }) }
-                    { beats::command(step) }
-                    { for step.checks.iter().filter_map(|check| task(s, stop, check)) }
-                    { for album::album(s, stop) }
+                    { lesson_blocks::command(step) }
+                    { for step.checks.iter().filter_map(|check| task(cx, stop, check)) }
+                    { for album::album(cx, stop) }
                     { for news.map(|text| html! { <p class="aside" data-testid="news">{ text }</p> }) }
-                    { for trouble(s, stop).map(|text| html! { <p class="aside" data-testid="gloss">{ text }</p> }) }
-                    { beats::leaves_out(s, step, stop) }
-                    { otherwise(s, step, stop) }
+                    { for explain_last_error(cx, stop).map(|text| html! { <p class="aside" data-testid="gloss">{ text }</p> }) }
+                    { lesson_blocks::limitations(cx, step, stop) }
+                    { version_notes(cx, step, stop) }
                 </>
             }
         }
@@ -171,43 +173,50 @@ fn told(s: ViewContext<'_>, step: &Step, stop: &Stop) -> Html {
 }
 
 /// Summarises the result of the user's actions: the latest takeover and any lost writes.
-fn news(s: ViewContext<'_>) -> Option<String> {
-    let history = s.run.sim.history();
-    let mut past = history.marks().iter().filter(|mark| mark.at <= s.run.now()).rev();
+fn takeover_summary(cx: ViewContext<'_>) -> Option<String> {
+    let history = cx.run.sim.history();
+    let mut past = history.marks().iter().filter(|mark| mark.at <= cx.run.now()).rev();
     let mark = past.find(|mark| mark.kind == MarkKind::Elected)?;
-    let won = reason::record(s.words, &s.run.picture, history.item(mark.seq)?);
-    let lost = s.run.picture.ledgers.iter().map(|ledger| ledger.lost).sum::<u64>();
-    let lost = (lost > 0).then(|| t!(s.words, "news-lost", n = lost));
-    Some(format!("{won}{}{}", t!(s.words, "stop"), lost.unwrap_or_default()))
+    let won = reason::describe_record(cx.messages, &cx.run.picture, history.record(mark.seq)?);
+    let lost = cx.run.picture.ledgers.iter().map(|ledger| ledger.lost).sum::<u64>();
+    let lost = (lost > 0).then(|| t!(cx.messages, "news-lost", n = lost));
+    Some(format!("{won}{}{}", t!(cx.messages, "stop"), lost.unwrap_or_default()))
 }
 
 /// Explains why the user's last command failed.
-pub(super) fn trouble(s: ViewContext<'_>, stop: &Stop) -> Option<String> {
-    let answer = s.run.details.talks.last().filter(|_| !stop.done.is_empty())?.answer.as_ref()?;
-    console::gloss(s.words, answer)
+pub(super) fn explain_last_error(cx: ViewContext<'_>, stop: &Stop) -> Option<String> {
+    let answer = cx
+        .run
+        .details
+        .exchanges
+        .last()
+        .filter(|_| !stop.ticked_buttons.is_empty())?
+        .answer
+        .as_ref()?;
+    console::explain_error(cx.messages, answer)
 }
 
 /// Compares the user's quiz answer with the correct one.
-fn outcome(
-    s: ViewContext<'_>,
+fn quiz_feedback(
+    cx: ViewContext<'_>,
     stop: &Stop,
     quiz: &Quiz,
     choice: usize,
     right: Option<usize>,
 ) -> Html {
-    let w = s.words;
+    let w = cx.messages;
     let choice_text =
-        |at: usize| quiz.choices.get(at).map_or_else(String::new, |it| plain(&it.text));
+        |at: usize| quiz.choices.get(at).map_or_else(String::new, |it| plain_text(&it.text));
     let right = right.unwrap_or(choice);
     // On a projector the whole class answered, so "As you said" does not apply.
-    if right == choice && !s.page.settings.on_wall() {
+    if right == choice && !cx.page.settings.is_projected() {
         return html! { { t!(w, "as-you-said", answer = choice_text(choice)) } };
     }
-    let why = quiz.choices.get(choice).filter(|it| right != choice && !it.why.is_empty());
+    let why = quiz.choices.get(choice).filter(|it| right != choice && !it.feedback.is_empty());
     html! {
         <>
             if let Some(chosen) = why {
-                { t!(w, "you-said", answer = choice_text(choice)) }{ spans(s, stop, &chosen.why) }
+                { t!(w, "you-said", answer = choice_text(choice)) }{ spans(cx, stop, &chosen.feedback) }
             }
             { t!(w, "it-was", answer = choice_text(right)) }
         </>
@@ -215,26 +224,26 @@ fn outcome(
 }
 
 /// Renders a task with the hints requested so far.
-fn task(s: ViewContext<'_>, stop: &Stop, check: &Check) -> Option<Html> {
+fn task(cx: ViewContext<'_>, stop: &Stop, check: &Check) -> Option<Html> {
     if !is_task(check) {
         return None;
     }
-    let lesson = &s.page.lesson;
+    let lesson = &cx.page.lesson;
     let met = lesson.player.as_ref().is_some_and(|player| player.ticks().contains(&check.id));
     // Reveal one hint automatically once every task button has been tried.
     let step = lesson.screen()?;
-    let mut tasks = (0..).zip(&step.deeds).filter(|(_, action)| action.task.is_some()).peekable();
-    let tried = tasks.peek().is_some() && tasks.all(|(at, _)| stop.done.contains(&at));
+    let mut tasks = (0..).zip(&step.buttons).filter(|(_, action)| action.task.is_some()).peekable();
+    let tried = tasks.peek().is_some() && tasks.all(|(at, _)| stop.ticked_buttons.contains(&at));
     let shown = lesson.hints_of(&check.id) + usize::from(tried);
     let more = !met && shown < check.hints.len();
     Some(html! {
         <div class={classes!("task", met.then_some("met"))} data-testid="check" data-check={check.id.clone()} data-met={met.to_string()}>
-            <p><span class="sign" aria-hidden="true" />{ spans(s, stop, &check.words) }</p>
-            { for progress(s, check).filter(|_| !met) }
-            if !met { { for check.hints.iter().take(shown).map(|hint| html! { <p class="hint">{ spans(s, stop, hint) }</p> }) } }
+            <p><span class="sign" aria-hidden="true" />{ spans(cx, stop, &check.text) }</p>
+            { for progress(cx, check).filter(|_| !met) }
+            if !met { { for check.hints.iter().take(shown).map(|hint| html! { <p class="hint">{ spans(cx, stop, hint) }</p> }) } }
             if more {
-                <button class="again" data-testid="hint" onclick={s.on(Msg::Lesson(LessonMsg::Hint(check.id.clone())))}>
-                    { t!(s.words, "hint") }
+                <button class="again" data-testid="hint" onclick={cx.on(Msg::Lesson(LessonMsg::Hint(check.id.clone())))}>
+                    { t!(cx.messages, "hint") }
                 </button>
             }
         </div>
@@ -242,131 +251,131 @@ fn task(s: ViewContext<'_>, stop: &Stop, check: &Check) -> Option<Html> {
 }
 
 /// Shows how much longer the check has to hold, or that it failed.
-fn progress(s: ViewContext<'_>, check: &Check) -> Option<Html> {
-    let report = s.page.lesson.player.as_ref()?.report(&check.id)?;
+fn progress(cx: ViewContext<'_>, check: &Check) -> Option<Html> {
+    let report = cx.page.lesson.player.as_ref()?.report(&check.id)?;
     let text = if report.is_missed() {
-        let lost: u64 = s.run.picture.ledgers.iter().map(|app| app.lost).sum();
-        let errors: u64 = s.run.picture.ledgers.iter().map(|app| app.errors).sum();
-        t!(s.words, "task-missed", lost = lost, errors = errors)
+        let lost: u64 = cx.run.picture.ledgers.iter().map(|app| app.lost).sum();
+        let errors: u64 = cx.run.picture.ledgers.iter().map(|app| app.errors).sum();
+        t!(cx.messages, "task-missed", lost = lost, errors = errors)
     } else {
         let left_ms = report.clauses.iter().find_map(|clause| clause.left_ms)?;
-        t!(s.words, "task-left", seconds = left_ms.div_ceil(1000))
+        t!(cx.messages, "task-left", seconds = left_ms.div_ceil(1000))
     };
     Some(html! { <p class="hint">{ text }</p> })
 }
 
-/// Renders the screen's buttons. The primary button comes first and keeps its position.
-fn hand(s: ViewContext<'_>, step: &Step, stop: &Stop) -> Html {
-    let (lesson, w) = (&s.page.lesson, s.words);
+/// Renders the screen's buttons. The main button comes first and keeps its position.
+fn action_area(cx: ViewContext<'_>, step: &Step, stop: &Stop) -> Html {
+    let (lesson, w) = (&cx.page.lesson, cx.messages);
     let press = |press: Press| Msg::Lesson(LessonMsg::Pressed(press));
-    if lesson.motion.is_some() {
-        return html! { <>{ main(s, "skips", t!(w, "skip"), Msg::Lesson(LessonMsg::Skipped)) }{ for lesson.way().map(|(simulated_ms, playback_ms)| html! { <p class="again">{ shortened(s, simulated_ms, playback_ms) }</p> }) }</> };
+    if lesson.transition.is_some() {
+        return html! { <>{ main_button(cx, "skips", t!(w, "skip"), Msg::Lesson(LessonMsg::SkipAnimation)) }{ for lesson.transition_lengths().map(|(simulated_ms, playback_ms)| html! { <p class="again">{ speedup_note(cx, simulated_ms, playback_ms) }</p> }) }</> };
     }
-    if lesson.looks_back() {
+    if lesson.is_reviewing() {
         return html! {
             <>
-                if step.clock.free { { by_hand(s) } }
-                if lesson.left_open() { { main(s, "", t!(w, "take-up"), Msg::Lesson(LessonMsg::TakenUp)) } }
-                { main(s, if lesson.left_open() { "quiet" } else { "" }, t!(w, "forth"), Msg::Lesson(LessonMsg::Forth)) }
-                if lesson.has_bench() && !lesson.left_open() { { main(s, "quiet", t!(w, "try-again"), Msg::Lesson(LessonMsg::TakenUp)) } }
-                { see_again(s, stop) }
+                if step.plan.is_free_play { { free_play_controls(cx) } }
+                if lesson.has_unfinished_task() { { main_button(cx, "", t!(w, "take-up"), Msg::Lesson(LessonMsg::ResumeTask)) } }
+                { main_button(cx, if lesson.has_unfinished_task() { "quiet" } else { "" }, t!(w, "forth"), Msg::Lesson(LessonMsg::Forward)) }
+                if lesson.has_repeatable_buttons() && !lesson.has_unfinished_task() { { main_button(cx, "quiet", t!(w, "try-again"), Msg::Lesson(LessonMsg::ResumeTask)) } }
+                { replay_button(cx, stop) }
             </>
         };
     }
-    let sorts = step.quizzes.iter().any(|quiz| quiz.sorts);
-    if let StopContent::Asked(at) = stop.face {
+    let sorts = step.quizzes.iter().any(|quiz| quiz.is_sort);
+    if let StopContent::Asked(at) = stop.content {
         if sorts {
-            return sort::columns(s, step, Some(at));
+            return sorting_quiz::columns(cx, step, Some(at));
         }
         let choices = step.quizzes.get(at).map(|quiz| quiz.choices.iter().enumerate());
         let choices: Vec<(usize, &Text)> =
             choices.into_iter().flatten().map(|(n, choice)| (n, &choice.text)).collect();
         // Show node icons only if every choice is a node; a single icon would stand out.
-        let servers = choices.iter().all(|(_, text)| server(s, text).is_some());
-        return html! { <>{ for choices.iter().map(|(n, text)| answer(s, stop, *n, text, servers)) }</> };
+        let servers = choices.iter().all(|(_, text)| find_node(cx, text).is_some());
+        return html! { <>{ for choices.iter().map(|(n, text)| answer_button(cx, stop, *n, text, servers)) }</> };
     }
-    let wrong = matches!(stop.face, StopContent::Answered { quiz: 0, choice, right }
+    let wrong = matches!(stop.content, StopContent::Answered { quiz: 0, choice, right }
         if right.is_some_and(|right| right != choice) && step.quizzes.len() > 1);
     if wrong {
-        return html! { <>{ main(s, "", t!(w, "another-case"), press(Press::Again)) }{ see_again(s, stop) }</> };
+        return html! { <>{ main_button(cx, "", t!(w, "another-case"), press(Press::SecondQuiz)) }{ replay_button(cx, stop) }</> };
     }
-    if !step.doors.is_empty() {
+    if !step.next_links.is_empty() {
         let player = lesson.player.as_ref();
-        let has_manual_steps = player.is_some_and(|player| !player.lesson().hands.is_empty());
+        let has_manual_steps = player.is_some_and(|player| !player.lesson().worksheet.is_empty());
         return html! {
             <>
-                { for step.doors.iter().enumerate().map(|(at, item)| door(s, stop, at, item)) }
+                { for step.next_links.iter().enumerate().map(|(at, item)| next_link(cx, stop, at, item)) }
                 if has_manual_steps {
                     <p class="again">
-                        <button data-testid="lesson-hands" onclick={s.on(Msg::Overlaid(Some(Overlay::Hands)))}>{ t!(w, "by-hand") }</button>
-                        { for player.map(|player| terminal::copy(s, player)) }
+                        <button data-testid="lesson-hands" onclick={cx.on(Msg::SetOverlay(Some(Overlay::Worksheet)))}>{ t!(w, "by-hand") }</button>
+                        { for player.map(|player| terminal::copy_button(cx, player)) }
                     </p>
                 }
             </>
         };
     }
     let tasks: Vec<(usize, &ActionButton)> =
-        step.deeds.iter().enumerate().filter(|(_, action)| action.task.is_some()).collect();
-    // While tasks remain, their buttons are primary.
+        step.buttons.iter().enumerate().filter(|(_, action)| action.task.is_some()).collect();
+    // While tasks remain, their buttons are the main ones.
     let is_busy = lesson.has_work_left();
-    let leading = step.deeds.iter().enumerate().find(|(_, action)| action.task.is_none());
+    let leading = step.buttons.iter().enumerate().find(|(_, action)| action.task.is_none());
     html! {
         <>
-            { for tasks.iter().map(|(at, item)| deed(s, *at, item, is_busy && !item.begins_again(), stop.done.contains(at))) }
-            if step.clock.free { { by_hand(s) } }
+            { for tasks.iter().map(|(at, item)| action_button(cx, *at, item, is_busy && !item.is_reset(), stop.ticked_buttons.contains(at))) }
+            if step.plan.is_free_play { { free_play_controls(cx) } }
             if let Some((at, item)) = leading {
-                { deed(s, at, item, true, false) }
+                { action_button(cx, at, item, true, false) }
             } else {
-                { main(s, if is_busy { "quiet" } else { "leads" }, if is_busy { t!(w, "leave-open") } else { t!(w, "go-on") }, press(Press::On)) }
+                { main_button(cx, if is_busy { "quiet" } else { "leads" }, if is_busy { t!(w, "leave-open") } else { t!(w, "go-on") }, press(Press::Next)) }
             }
-            if !tasks.is_empty() && stop.over_ms == 0 && !s.page.settings.still {
+            if !tasks.is_empty() && stop.animation_ms == 0 && !cx.page.settings.reduced_motion {
                 // Reserve the replay button's space, so that nothing shifts after the first press.
                 <p class="again" aria-hidden="true"><button class="hidden" disabled={true}>{ t!(w, "see-again") }</button></p>
             }
-            { see_again(s, stop) }
-            if sorts { { sort::columns(s, step, None) } }
+            { replay_button(cx, stop) }
+            if sorts { { sorting_quiz::columns(cx, step, None) } }
         </>
     }
 }
 
-/// Renders a primary button.
-fn main(s: ViewContext<'_>, class: impl Into<Classes>, label: String, msg: Msg) -> Html {
+/// Renders a main button.
+fn main_button(cx: ViewContext<'_>, class: impl Into<Classes>, label: String, msg: Msg) -> Html {
     html! {
-        <button class={classes!("main", class.into())} key="main" data-testid="lesson-main" onclick={s.on(msg)}>{ label }</button>
+        <button class={classes!("main", class.into())} key="main" data-testid="lesson-main" onclick={cx.on(msg)}>{ label }</button>
     }
 }
 
-fn see_again(s: ViewContext<'_>, stop: &Stop) -> Html {
-    if stop.over_ms == 0 || s.page.settings.still {
+fn replay_button(cx: ViewContext<'_>, stop: &Stop) -> Html {
+    if stop.animation_ms == 0 || cx.page.settings.reduced_motion {
         return Html::default();
     }
     html! {
         <p class="again">
-            <button data-testid="lesson-again" onclick={s.on(Msg::Lesson(LessonMsg::SeenAgain))}>{ t!(s.words, "see-again") }</button>
-            { shortened(s, stop.at.ms_since(stop.from), stop.over_ms) }
+            <button data-testid="lesson-again" onclick={cx.on(Msg::Lesson(LessonMsg::ReplayAnimation))}>{ t!(cx.messages, "see-again") }</button>
+            { speedup_note(cx, stop.at.ms_since(stop.from), stop.animation_ms) }
         </p>
     }
 }
 
 /// Renders a note if playback is much faster than simulated time.
-fn shortened(s: ViewContext<'_>, simulated_ms: u64, playback_ms: u64) -> Html {
-    if simulated_ms < SHORTENED * playback_ms {
+fn speedup_note(cx: ViewContext<'_>, simulated_ms: u64, playback_ms: u64) -> Html {
+    if simulated_ms < MIN_LABELLED_SPEEDUP * playback_ms {
         return Html::default();
     }
-    let (passes, lasts) = (seconds(simulated_ms), seconds(playback_ms));
-    html! { <span data-testid="shortened">{ t!(s.words, "shortened", passes = passes, lasts = lasts) }</span> }
+    let (passes, lasts) = (format_seconds(simulated_ms), format_seconds(playback_ms));
+    html! { <span data-testid="shortened">{ t!(cx.messages, "shortened", passes = passes, lasts = lasts) }</span> }
 }
 
 /// Returns the node whose port is `text`.
-fn server<'a>(s: ViewContext<'a>, text: &Text) -> Option<&'a NodeGlyph> {
-    s.run.scene.by_port(plain(text).parse().ok()?)
+fn find_node<'a>(cx: ViewContext<'a>, text: &Text) -> Option<&'a NodeGlyph> {
+    cx.run.scene.by_port(plain_text(text).parse().ok()?)
 }
 
 /// Renders a quiz choice, with the node's shape and colour if the choices are nodes.
-fn answer(s: ViewContext<'_>, stop: &Stop, at: usize, text: &Text, servers: bool) -> Html {
-    let node = server(s, text).filter(|_| servers);
+fn answer_button(cx: ViewContext<'_>, stop: &Stop, at: usize, text: &Text, servers: bool) -> Html {
+    let node = find_node(cx, text).filter(|_| servers);
     let port = node.map(|node| node.port);
-    let point = |port: Option<u16>| s.on(Msg::Lesson(LessonMsg::Pointed(port)));
+    let point = |port: Option<u16>| cx.on(Msg::Lesson(LessonMsg::Hover(port)));
     let glyph = node.map(|node| {
         let class = classes!("glyph", node.role.id(), ViewContext::shard_class(node.shard));
         html! {
@@ -379,78 +388,80 @@ fn answer(s: ViewContext<'_>, stop: &Stop, at: usize, text: &Text, servers: bool
             </svg>
         }
     });
-    let pointed = port.is_some() && s.page.lesson.pointed == port;
+    let pointed = port.is_some() && cx.page.lesson.hovered_port == port;
     html! {
         <button
             class={classes!("answer", pointed.then_some("meant"))}
             key={format!("answer-{at}")}
             data-testid="lesson-answer"
             data-value={at.to_string()}
-            data-guess={s.page.frame_mode.is_guess(at).then_some("")}
-            onclick={s.on(Msg::Lesson(LessonMsg::Pressed(Press::Answer(at))))}
+            data-guess={cx.page.frame_mode.is_guess(at).then_some("")}
+            onclick={cx.on(Msg::Lesson(LessonMsg::Pressed(Press::Answer(at))))}
             onmouseenter={port.map(|port| point(Some(port)))}
             onmouseleave={port.map(|_| point(None))}
-        >{ for glyph }<span>{ spans(s, stop, text) }</span></button>
+        >{ for glyph }<span>{ spans(cx, stop, text) }</span></button>
     }
 }
 
 /// Renders an action button with its input fields.
-fn deed(
-    s: ViewContext<'_>,
+fn action_button(
+    cx: ViewContext<'_>,
     at: usize,
     action: &ActionButton,
-    is_primary: bool,
+    is_main: bool,
     done: bool,
 ) -> Html {
-    let state = &s.page.lesson;
+    let state = &cx.page.lesson;
     let value = |blank: usize| {
         let typed = state.fields.get(&(at, blank)).cloned();
-        typed.unwrap_or_else(|| action.blanks[blank].values.first().cloned().unwrap_or_default())
+        typed.unwrap_or_else(|| action.inputs[blank].values.first().cloned().unwrap_or_default())
     };
     let press = |filled: Vec<(String, String)>| {
-        Msg::Lesson(LessonMsg::Pressed(if action.acts.is_empty() {
-            Press::On
+        Msg::Lesson(LessonMsg::Pressed(if action.actions.is_empty() {
+            Press::Next
         } else {
-            Press::Deed(at, filled)
+            Press::Button(at, filled)
         }))
     };
-    let label = plain(&action.label);
+    let label = plain_text(&action.label);
     // The value most recently picked on this screen.
     let picked = state.player.as_ref().filter(|_| done).and_then(|player| {
         let mut presses = player.presses().iter().rev();
         presses.find_map(|press| match press {
-            Press::Deed(of, filled) if *of == at => filled.first().map(|(_, value)| value.clone()),
+            Press::Button(of, filled) if *of == at => {
+                filled.first().map(|(_, value)| value.clone())
+            }
             _ => None,
         })
     });
-    if let Some(picks) = action.blanks.first().filter(|blank| blank.picks) {
+    if let Some(picks) = action.inputs.first().filter(|blank| blank.is_picker) {
         return html! {
             <fieldset class="picks">
                 <legend>{ label.clone() }</legend>
                 <div class="one-of">{ for picks.values.iter().map(|pick| html! {
                     <button
-                        class={classes!("main", (!is_primary || picked.is_some()).then_some("quiet"), (picked.as_ref() == Some(pick)).then_some("picked"))}
+                        class={classes!("main", (!is_main || picked.is_some()).then_some("quiet"), (picked.as_ref() == Some(pick)).then_some("picked"))}
                         aria-pressed={(picked.as_ref() == Some(pick)).to_string()}
                         data-testid="lesson-pick"
                         data-deed={at.to_string()}
                         data-value={pick.clone()}
                         aria-label={format!("{label} {pick}")}
-                        onclick={s.on(press(vec![(picks.name.clone(), pick.clone())]))}
+                        onclick={cx.on(press(vec![(picks.name.clone(), pick.clone())]))}
                     >{ pick.clone() }</button>
                 }) }</div>
             </fieldset>
         };
     }
     let filled: Vec<(String, String)> =
-        (0..action.blanks.len()).map(|n| (action.blanks[n].name.clone(), value(n))).collect();
+        (0..action.inputs.len()).map(|n| (action.inputs[n].name.clone(), value(n))).collect();
     let go = press(filled);
     let entered = go.clone();
-    let onkeydown = s.link.batch_callback(move |e: KeyboardEvent| {
+    let onkeydown = cx.link.batch_callback(move |e: KeyboardEvent| {
         (e.key() == "Enter").then(|| Event::Page(entered.clone()))
     });
-    let fields = (0..action.blanks.len()).map(|n| {
-        let oninput = s.link.callback(move |e: InputEvent| {
-            Event::Page(Msg::Lesson(LessonMsg::Field(at, n, platform::value_of_input(&e))))
+    let fields = (0..action.inputs.len()).map(|n| {
+        let oninput = cx.link.callback(move |e: InputEvent| {
+            Event::Page(Msg::Lesson(LessonMsg::SetField(at, n, platform::value_of_input(&e))))
         });
         html! {
             <input
@@ -467,7 +478,7 @@ fn deed(
             />
         }
     });
-    let class = match (is_primary, action.breaks()) {
+    let class = match (is_main, action.is_destructive()) {
         (false, _) => "quiet",
         (true, true) => "breaks",
         (true, false) => "",
@@ -476,31 +487,31 @@ fn deed(
         <div class="action-row">
             { for fields }
             // No tick after a failed check: it would reward the action that caused the failure.
-            { main(s, classes!(class, (done && !state.has_missed()).then_some("did")), label, go) }
+            { main_button(cx, classes!(class, (done && !state.has_missed()).then_some("did")), label, go) }
         </div>
     }
 }
 
 /// Renders the node actions and clock controls of a free-play screen.
-fn by_hand(s: ViewContext<'_>) -> Html {
-    let (w, playing) = (s.words, s.page.play.playing);
+fn free_play_controls(cx: ViewContext<'_>) -> Html {
+    let (w, playing) = (cx.messages, cx.page.playback.playing);
     html! {
         <>
-            <div class="by-hand">{ lab_actions::of_server_basic(s) }</div>
+            <div class="by-hand">{ lab_actions::basic_action_panel(cx) }</div>
             <div class="clock-row">
-                <button data-testid="play" aria-pressed={playing.to_string()} onclick={s.on(Msg::Clock(ClockMsg::Play))}>
+                <button data-testid="play" aria-pressed={playing.to_string()} onclick={cx.on(Msg::Clock(ClockMsg::TogglePlay))}>
                     { if playing { t!(w, "pause") } else { t!(w, "play") } }
                 </button>
-                <button data-testid="begin-again" onclick={s.on(Msg::Lesson(LessonMsg::SeenAgain))}>{ t!(w, "begin-again") }</button>
-                <span class="clock" data-testid="clock">{ t!(w, "n-seconds", n = seconds(s.run.now().as_millis())) }</span>
+                <button data-testid="begin-again" onclick={cx.on(Msg::Lesson(LessonMsg::ReplayAnimation))}>{ t!(w, "begin-again") }</button>
+                <span class="clock" data-testid="clock">{ t!(w, "n-seconds", n = format_seconds(cx.run.now().as_millis())) }</span>
             </div>
         </>
     }
 }
 
 /// Renders a link to the next lesson, the course map or the Lab.
-fn door(s: ViewContext<'_>, stop: &Stop, at: usize, link: &NextLink) -> Html {
-    let w = s.words;
+fn next_link(cx: ViewContext<'_>, stop: &Stop, at: usize, link: &NextLink) -> Html {
+    let w = cx.messages;
     let (to, destination) = match &link.to {
         LinkTarget::Lesson(id) => {
             (format!("lesson-{id}"), t!(w, "door-lesson", n = id.trim_start_matches('0')))
@@ -516,24 +527,24 @@ fn door(s: ViewContext<'_>, stop: &Stop, at: usize, link: &NextLink) -> Html {
             key={format!("door-{at}")}
             data-testid="lesson-door"
             data-to={to}
-            onclick={s.on(Msg::Lesson(LessonMsg::Door(at)))}
+            onclick={cx.on(Msg::Lesson(LessonMsg::FollowLink(at)))}
         >
-            <b>{ spans(s, stop, &link.label) }</b>{ destination }
+            <b>{ spans(cx, stop, &link.label) }</b>{ destination }
             <svg class="go" width="20" height="14" viewBox="0 0 20 14" aria-hidden="true"><path d="M1 7h17M12 1l6 6-6 6" /></svg>
         </button>
     }
 }
 
 /// Renders the Back button and one progress bar per screen, ticked if a task was completed there.
-fn foot(s: ViewContext<'_>, stop: &Stop) -> Html {
-    let Some(player) = &s.page.lesson.player else { return Html::default() };
+fn progress_footer(cx: ViewContext<'_>, stop: &Stop) -> Html {
+    let Some(player) = &cx.page.lesson.player else { return Html::default() };
     let back = (stop.screen > 0).then(|| html! {
-        <button data-testid="lesson-back" onclick={s.on(Msg::Lesson(LessonMsg::Back))}>{ t!(s.words, "back") }</button>
+        <button data-testid="lesson-back" onclick={cx.on(Msg::Lesson(LessonMsg::Back))}>{ t!(cx.messages, "back") }</button>
     });
-    if player.lesson().id == STORY {
+    if player.lesson().id == START_STORY_ID {
         return html! { <nav class="foot">{ for back }</nav> };
     }
-    let reached = player.last().screen;
+    let reached = player.current_stop().screen;
     let bars = player.lesson().screens.iter().enumerate().map(|(at, step)| {
         // Only tasks earn a tick; visiting a screen does not.
         let mut tasks = step.checks.iter().filter(|check| is_task(check));
@@ -546,12 +557,12 @@ fn foot(s: ViewContext<'_>, stop: &Stop) -> Html {
         html! { <i {class} title={step.title.clone()} /> }
     });
     let place =
-        t!(s.words, "lesson-place", n = stop.screen + 1, of = player.lesson().screens.len());
+        t!(cx.messages, "lesson-place", n = stop.screen + 1, of = player.lesson().screens.len());
     html! {
-        <nav class="foot" aria-label={t!(s.words, "lesson-screens")}>
+        <nav class="foot" aria-label={t!(cx.messages, "lesson-screens")}>
             { for back }
             <span class="screens" role="img" aria-label={place}>{ for bars }</span>
-            { versions::sign(s) }
+            { versions::version_button(cx) }
         </nav>
     }
 }

@@ -11,31 +11,34 @@ use crate::{
 };
 
 /// The maximum number of lines shown. Rewinding the clock reveals earlier ones.
-const LINES: usize = 200;
+const MAX_LINES: usize = 200;
 
 /// Renders the Log tab.
-pub(super) fn log(s: ViewContext<'_>) -> Html {
-    let w = s.words;
+pub(super) fn log(cx: ViewContext<'_>) -> Html {
+    let w = cx.messages;
     let filter = |of: Option<slotscope_core::sim::HostIdx>, text: String| {
         html! {
             <button
-                aria-pressed={(s.run.log_of == of).to_string()}
-                onclick={s.on(Msg::LogFiltered(of))}
+                aria-pressed={(cx.run.log_filter == of).to_string()}
+                onclick={cx.on(Msg::FilterLog(of))}
             >{ text }</button>
         }
     };
-    let filters =
-        s.run.picture.each().map(|host| filter(Some(host), s.run.picture.port(host).to_string()));
-    let past = s.run.sim.history().until(s.run.picture.now);
+    let filters = cx
+        .run
+        .picture
+        .all_hosts()
+        .map(|host| filter(Some(host), cx.run.picture.port(host).to_string()));
+    let past = cx.run.sim.history().until(cx.run.picture.now);
     let lines = past.iter().rev().filter_map(|record| {
         let What::Log { level, role, line } = &record.what else { return None };
         let host = record.host?;
-        if s.run.log_of.is_some_and(|of| of != host) {
+        if cx.run.log_filter.is_some_and(|of| of != host) {
             return None;
         }
-        let port = s.run.picture.port(host);
-        let shard = s.run.scene.node(host).and_then(|n| n.shard);
-        let here = record.at == s.run.picture.now;
+        let port = cx.run.picture.port(host);
+        let shard = cx.run.scene.node(host).and_then(|n| n.shard);
+        let here = record.at == cx.run.picture.now;
         Some(html! {
             <button
                 key={record.seq.to_string()}
@@ -43,7 +46,7 @@ pub(super) fn log(s: ViewContext<'_>) -> Html {
                 data-testid="log-line"
                 data-node={port.to_string()}
                 data-time-us={record.at.as_micros().to_string()}
-                onclick={s.on(Msg::Clock(ClockMsg::ToRecord(record.seq, record.at)))}
+                onclick={cx.on(Msg::Clock(ClockMsg::ToRecord(record.seq, record.at)))}
             >
                 <span class="log-where">{ port }</span>
                 <span class="log-when">{ record.at.to_string() }</span>
@@ -51,14 +54,14 @@ pub(super) fn log(s: ViewContext<'_>) -> Html {
             </button>
         })
     });
-    let lines: Vec<Html> = lines.take(LINES).collect();
+    let lines: Vec<Html> = lines.take(MAX_LINES).collect();
     html! {
         <div class="log">
             <div class="filters" role="group" aria-label={t!(w, "log-filter")}>
                 { filter(None, t!(w, "log-all")) }
                 { for filters }
-                <button data-testid="log-explain" onclick={s.on(Msg::Log(LogMsg::OwnAsked))}>{ t!(w, "explain") }</button>
-                <button data-testid="log-save" onclick={s.on(Msg::FileWanted(Export::Logs))}>{ t!(w, "files") }</button>
+                <button data-testid="log-explain" onclick={cx.on(Msg::Log(LogMsg::ExplainCurrentRun))}>{ t!(w, "explain") }</button>
+                <button data-testid="log-save" onclick={cx.on(Msg::Export(Export::Logs))}>{ t!(w, "files") }</button>
             </div>
             if lines.is_empty() { <p class="hint">{ t!(w, "log-empty") }</p> }
             <div class="log-lines">{ for lines }</div>

@@ -8,16 +8,16 @@ use super::{ViewContext, stage::health_id};
 use crate::{model::Msg, scene::id_of, t};
 
 /// Renders one row per observer and one column per observed node.
-pub(super) fn matrix(s: ViewContext<'_>) -> Html {
-    let w = s.words;
-    let head = s.run.picture.hosts.iter().map(|h| html! { <th scope="col">{ h.port }</th> });
-    let rows = s.run.picture.each().map(|observer| {
-        let port = s.run.picture.port(observer);
-        let cells = s.run.picture.each().map(|observed| cell(s, observer, observed));
+pub(super) fn matrix(cx: ViewContext<'_>) -> Html {
+    let w = cx.messages;
+    let head = cx.run.picture.hosts.iter().map(|h| html! { <th scope="col">{ h.port }</th> });
+    let rows = cx.run.picture.all_hosts().map(|observer| {
+        let port = cx.run.picture.port(observer);
+        let cells = cx.run.picture.all_hosts().map(|observed| cell(cx, observer, observed));
         html! {
             <tr>
                 <th scope="row">
-                    <button onclick={s.on(Msg::NodeChosen(observer))}>{ port }</button>
+                    <button onclick={cx.on(Msg::NodeClicked(observer))}>{ port }</button>
                 </th>
                 { for cells }
             </tr>
@@ -41,8 +41,8 @@ pub(super) fn matrix(s: ViewContext<'_>) -> Html {
     }
 }
 
-fn cell(s: ViewContext<'_>, observer: HostIdx, observed: HostIdx) -> Html {
-    let picture = &s.run.picture;
+fn cell(cx: ViewContext<'_>, observer: HostIdx, observed: HostIdx) -> Html {
+    let picture = &cx.run.picture;
     let peer = id_of(picture, observed)
         .and_then(|id| picture.view(observer).and_then(|view| view.peer(id)));
     let (class, sign, health) = match peer {

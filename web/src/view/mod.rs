@@ -1,9 +1,8 @@
-//! The screen: yew components over the page. Words come from `words`, shapes from `scene`.
+//! The Yew views of the page. Text comes from `i18n`, and shapes from `scene`.
 
 mod album;
 mod app;
 mod attach;
-mod beats;
 mod class_frame;
 mod clients;
 mod compare;
@@ -17,6 +16,7 @@ mod keys;
 mod lab;
 mod lab_actions;
 mod lesson;
+mod lesson_blocks;
 mod line_input;
 mod log;
 mod map;
@@ -29,13 +29,13 @@ mod prose;
 mod repairs;
 mod shell;
 mod situations;
-mod sort;
+mod sorting_quiz;
 mod stage;
 mod status;
 mod strip;
 mod terminal;
 mod timeline;
-mod twins;
+mod version_comparison;
 mod versions;
 mod why;
 mod writes;
@@ -52,16 +52,16 @@ use crate::{
 };
 
 /// The view of the current route. `canvas` and `other` are for the stage and for the run beside it.
-fn screen(s: ViewContext<'_>, canvas: &NodeRef, other: &NodeRef) -> Html {
-    match &s.page.route {
-        Route::Start | Route::Lesson { .. } => lesson::sheet(s, canvas),
-        Route::Map => map::map(s),
-        Route::Lab { .. } => lab::lab(s, canvas, other),
-        Route::Situations { .. } => situations::situations(s),
-        Route::Explain => explain::explain(s),
-        Route::Repairs { id } => repairs::repairs(s, id.as_deref()),
-        Route::Drills { .. } => drills::drills(s, canvas),
-        Route::Attach => attach::attach(s, canvas),
+fn screen(cx: ViewContext<'_>, canvas: &NodeRef, other: &NodeRef) -> Html {
+    match &cx.page.route {
+        Route::Start | Route::Lesson { .. } => lesson::lesson_screen(cx, canvas),
+        Route::Map => map::map(cx),
+        Route::Lab { .. } => lab::lab(cx, canvas, other),
+        Route::Situations { .. } => situations::situations(cx),
+        Route::Explain => explain::explain(cx),
+        Route::Repairs { id } => repairs::repairs(cx, id.as_deref()),
+        Route::Drills { .. } => drills::drills(cx, canvas),
+        Route::Attach => attach::attach(cx, canvas),
     }
 }
 
@@ -71,7 +71,7 @@ pub(crate) struct ViewContext<'a> {
     pub page: &'a Page,
     /// The run that is drawn: that of the page, or the one beside it.
     pub run: &'a Run,
-    pub words: &'a Messages,
+    pub messages: &'a Messages,
     pub link: &'a Scope<app::App>,
 }
 
@@ -95,7 +95,7 @@ impl ViewContext<'_> {
 }
 
 /// The letter of a shard.
-pub(crate) fn letter(shard: Option<u8>) -> String {
+pub(crate) fn shard_letter(shard: Option<u8>) -> String {
     shard.map_or_else(String::new, |s| {
         let letter = char::from(b'A' + s % 26);
         if s < 26 { letter.to_string() } else { format!("{letter}{}", s / 26 + 1) }
@@ -121,7 +121,7 @@ pub(crate) const fn kind_name(kind: FlightKind) -> &'static str {
 }
 
 /// The shape of a message, as a character.
-pub(crate) const fn kind_sign(kind: FlightKind) -> &'static str {
+pub(crate) const fn kind_symbol(kind: FlightKind) -> &'static str {
     match kind {
         FlightKind::Ping => "●",
         FlightKind::Pong => "○",
@@ -138,10 +138,10 @@ pub(crate) const fn kind_sign(kind: FlightKind) -> &'static str {
 }
 
 /// A sentence whose Chinese words stay whole.
-fn sentence(s: ViewContext<'_>, text: &str) -> Html {
-    if s.page.settings.lang.script() != Script::Han {
+fn sentence(cx: ViewContext<'_>, text: &str) -> Html {
+    if cx.page.settings.lang.script() != Script::Han {
         return html! { { text.to_owned() } };
     }
     let clauses = text.split_inclusive(['，', '。', '：', '；', '？']);
-    html! { <>{ for clauses.map(|clause| html! { <span class="clause">{ platform::phrased(clause) }</span> }) }</> }
+    html! { <>{ for clauses.map(|clause| html! { <span class="clause">{ platform::insert_word_breaks(clause) }</span> }) }</> }
 }

@@ -32,22 +32,26 @@ const KEYS: [(&str, &str); 19] = [
 ];
 
 /// Renders the open dialog, if any.
-pub(super) fn overlay(s: ViewContext<'_>) -> Html {
-    let (title, id, body) = match s.page.overlay {
+pub(super) fn overlay(cx: ViewContext<'_>) -> Html {
+    let (title, id, body) = match cx.page.overlay {
         None => return Html::default(),
         Some(Overlay::Blank) => {
-            return html! { <div class="blank" data-testid="blank" onclick={s.on(Msg::Overlaid(None))} /> };
+            return html! { <div class="blank" data-testid="blank" onclick={cx.on(Msg::SetOverlay(None))} /> };
         }
-        Some(Overlay::Keys) => (t!(s.words, "keys"), "keys-card", keys(s)),
-        Some(Overlay::Signs) => (t!(s.words, "signs"), "signs-card", signs(s)),
-        Some(Overlay::Run) => (t!(s.words, "run-title"), "run-card", run(s)),
-        Some(Overlay::Files) => (t!(s.words, "files"), "files-card", files::files(s)),
-        Some(Overlay::Versions) => (t!(s.words, "versions"), "versions-card", versions::card(s)),
-        Some(Overlay::Hands) => (t!(s.words, "by-hand"), "hands-card", hands(s)),
+        Some(Overlay::Shortcuts) => (t!(cx.messages, "keys"), "keys-card", keys(cx)),
+        Some(Overlay::TimelineLegend) => {
+            (t!(cx.messages, "signs"), "signs-card", timeline_legend(cx))
+        }
+        Some(Overlay::RunInfo) => (t!(cx.messages, "run-title"), "run-card", run_details(cx)),
+        Some(Overlay::Files) => (t!(cx.messages, "files"), "files-card", files::export_dialog(cx)),
+        Some(Overlay::Versions) => {
+            (t!(cx.messages, "versions"), "versions-card", versions::versions_dialog(cx))
+        }
+        Some(Overlay::Worksheet) => (t!(cx.messages, "by-hand"), "hands-card", manual_steps(cx)),
     };
-    let world = s.run.sim.world();
+    let world = cx.run.sim.world();
     html! {
-        <div class="modal-backdrop" onclick={s.on(Msg::Overlaid(None))}>
+        <div class="modal-backdrop" onclick={cx.on(Msg::SetOverlay(None))}>
             <section
                 class="card"
                 role="dialog"
@@ -55,7 +59,7 @@ pub(super) fn overlay(s: ViewContext<'_>) -> Html {
                 aria-label={title.clone()}
                 data-testid={id}
                 data-seed={world.plan().seed.to_string()}
-                data-digest={format!("{:016x}", s.run.picture.digest)}
+                data-digest={format!("{:016x}", cx.run.picture.digest)}
                 onclick={|e: MouseEvent| e.stop_propagation()}
             >
                 <h2>
@@ -63,8 +67,8 @@ pub(super) fn overlay(s: ViewContext<'_>) -> Html {
                     <button
                         class="icon"
                         id="overlay-close"
-                        aria-label={t!(s.words, "close")}
-                        onclick={s.on(Msg::Overlaid(None))}
+                        aria-label={t!(cx.messages, "close")}
+                        onclick={cx.on(Msg::SetOverlay(None))}
                     >{ "✕" }</button>
                 </h2>
                 { body }
@@ -74,58 +78,62 @@ pub(super) fn overlay(s: ViewContext<'_>) -> Html {
 }
 
 /// The kinds of timeline mark in the legend. Each is also a CSS class.
-const SIGNS: [&str; 11] = [
+const MARK_KINDS: [&str; 11] = [
     "action", "pfail", "fail", "election", "elected", "demoted", "serving", "epoch", "client",
     "lost", "broken",
 ];
 
-fn signs(s: ViewContext<'_>) -> Html {
-    let rows = SIGNS.iter().map(|kind| {
-        let text = s.words.say(&format!("sign-{kind}"), &[]);
+fn timeline_legend(cx: ViewContext<'_>) -> Html {
+    let rows = MARK_KINDS.iter().map(|kind| {
+        let text = cx.messages.format(&format!("sign-{kind}"), &[]);
         html! { <><dt><i class={classes!("mark", *kind)} /></dt><dd>{ text }</dd></> }
     });
     html! { <dl class="keys signs">{ for rows }</dl> }
 }
 
-fn keys(s: ViewContext<'_>) -> Html {
+fn keys(cx: ViewContext<'_>) -> Html {
     let rows = KEYS.iter().map(|(key, message)| {
-        html! { <><dt><kbd>{ *key }</kbd></dt><dd>{ s.words.say(message, &[]) }</dd></> }
+        html! { <><dt><kbd>{ *key }</kbd></dt><dd>{ cx.messages.format(message, &[]) }</dd></> }
     });
     html! { <dl class="keys">{ for rows }</dl> }
 }
 
 /// Renders the steps for repeating the lesson on real servers. Tests run all of these commands.
-fn hands(s: ViewContext<'_>) -> Html {
-    let lesson = s.page.lesson.player.as_ref().map(slotscope_tutorial::Player::lesson);
-    let steps = lesson.into_iter().flat_map(|lesson| &lesson.hands).map(|step| {
-        let typed = step.typed.iter().map(|typed| {
+fn manual_steps(cx: ViewContext<'_>) -> Html {
+    let lesson = cx.page.lesson.player.as_ref().map(slotscope_tutorial::Player::lesson);
+    let steps = lesson.into_iter().flat_map(|lesson| &lesson.worksheet).map(|step| {
+        let typed = step.commands.iter().map(|typed| {
             html! {
                 <>
                     <code>{ format!("{}\n", typed.command) }</code>
-                    if !typed.shows.is_empty() { <samp>{ format!("{}\n", typed.shows) }</samp> }
+                    if !typed.expected_output.is_empty() { <samp>{ format!("{}\n", typed.expected_output) }</samp> }
                 </>
             }
         });
-        html! { <li><p>{ step.words.clone() }</p><pre class="command">{ for typed }</pre></li> }
+        html! { <li><p>{ step.text.clone() }</p><pre class="command">{ for typed }</pre></li> }
     });
-    html! { <><p>{ t!(s.words, "by-hand-about") }</p><ol class="manual-steps">{ for steps }</ol></> }
+    html! { <><p>{ t!(cx.messages, "by-hand-about") }</p><ol class="manual-steps">{ for steps }</ol></> }
 }
 
 /// Renders a button that opens a `.slotscope` file. `id` is both its test ID and its message ID.
-pub(super) fn opener(s: ViewContext<'_>, id: &'static str, opened: fn(String) -> Msg) -> Html {
-    let link = s.link.clone();
+pub(super) fn open_file_button(
+    cx: ViewContext<'_>,
+    id: &'static str,
+    opened: fn(String) -> Msg,
+) -> Html {
+    let link = cx.link.clone();
     let open = Callback::from(move |e: yew::Event| {
         let link = link.clone();
         platform::read_file(&e, move |text| link.send_message(Event::Page(opened(text))));
     });
     html! {
-        <label class="open">{ s.words.say(id, &[]) }<input type="file" class="unseen" accept=".slotscope" data-testid={id} onchange={open} /></label>
+        <label class="open">{ cx.messages.format(id, &[]) }<input type="file" class="unseen" accept=".slotscope" data-testid={id} onchange={open} /></label>
     }
 }
 
-fn run(s: ViewContext<'_>) -> Html {
-    let w = s.words;
-    let world = s.run.sim.world();
+fn run_details(cx: ViewContext<'_>) -> Html {
+    let w = cx.messages;
+    let world = cx.run.sim.world();
     let plan = world.plan();
     let row = |term: String, value: String| {
         html! { <><dt>{ term }</dt><dd class="mono">{ value }</dd></> }
@@ -142,22 +150,22 @@ fn run(s: ViewContext<'_>) -> Html {
             <p>{ t!(w, "run-text") }</p>
             <dl class="facts">
                 { row(t!(w, "seed"), plan.seed.to_string()) }
-                { row(t!(w, "run-digest"), format!("{:016x}", s.run.picture.digest)) }
-                { row(t!(w, "time"), format!("{} s", s.run.picture.now)) }
-                { row(t!(w, "run-records"), s.run.picture.seq.to_string()) }
+                { row(t!(w, "run-digest"), format!("{:016x}", cx.run.picture.digest)) }
+                { row(t!(w, "time"), format!("{} s", cx.run.picture.now)) }
+                { row(t!(w, "run-records"), cx.run.picture.seq.to_string()) }
                 { row(t!(w, "run-actions"), world.journal().len().to_string()) }
                 { row(t!(w, "run-nodes"), plan.nodes.len().to_string()) }
                 { row(t!(w, "run-latency"), net) }
                 { row("redis.conf".into(), directives.join(", ")) }
             </dl>
             <p class="row">
-                <button class="strong" onclick={s.on(Msg::SharePressed)}>{ t!(w, "share") }</button>
-                <button data-testid="excerpt" onclick={s.on(Msg::ExcerptCopied)}>{ t!(w, "run-excerpt") }</button>
-                <button data-testid="restart-run" onclick={s.link.callback(|_| {
+                <button class="strong" onclick={cx.on(Msg::Share)}>{ t!(w, "share") }</button>
+                <button data-testid="excerpt" onclick={cx.on(Msg::CopyEmbedCode)}>{ t!(w, "run-excerpt") }</button>
+                <button data-testid="restart-run" onclick={cx.link.callback(|_| {
                     platform::focus_id("stage");
-                    Event::Page(Msg::Restarted)
+                    Event::Page(Msg::Restart)
                 })}>{ t!(w, "run-again") }</button>
-                { opener(s, "run-open", Msg::FileOpened) }
+                { open_file_button(cx, "run-open", Msg::ImportRun) }
             </p>
         </>
     }

@@ -10,17 +10,17 @@ use yew::prelude::*;
 
 use super::{ViewContext, app::Event, explain::state_line};
 use crate::{
-    i18n::pasted_cluster::understood,
+    i18n::pasted_cluster::summarize,
     model::{Form, FormMsg, Msg},
     platform, t,
 };
 
 /// Renders the form, which replaces the action buttons.
-pub(super) fn own(s: ViewContext<'_>, form: &Form) -> Html {
-    let w = s.words;
+pub(super) fn paste_form(cx: ViewContext<'_>, form: &Form) -> Html {
+    let w = cx.messages;
     let text = form.values.first().cloned().unwrap_or_default();
     let summary = (!text.trim().is_empty()).then(|| {
-        match understood(w, &text).map_err(|error| error.to_string()) {
+        match summarize(w, &text).map_err(|error| error.to_string()) {
             Ok(summary) => html! {
                 <>
                     <p data-testid="own-said" role="status">{ summary }</p>
@@ -32,34 +32,34 @@ pub(super) fn own(s: ViewContext<'_>, form: &Form) -> Html {
             }
         }
     });
-    let status = status(&text, w.lang());
-    let oninput = s.link.callback(|e: InputEvent| {
-        Event::Page(Msg::Form(FormMsg::Filled(0, platform::value_of_input(&e))))
+    let status = cached_status(&text, w.lang());
+    let oninput = cx.link.callback(|e: InputEvent| {
+        Event::Page(Msg::Form(FormMsg::SetField(0, platform::value_of_input(&e))))
     });
     html! {
         <form
             class="sentence own"
             data-testid="form"
-            data-asks={form.asks.id()}
-            onsubmit={s.link.callback(|e: SubmitEvent| {
+            data-asks={form.kind.id()}
+            onsubmit={cx.link.callback(|e: SubmitEvent| {
                 e.prevent_default();
-                Event::Page(Msg::Form(FormMsg::Done))
+                Event::Page(Msg::Form(FormMsg::Submit))
             })}
         >
             <p>{ t!(w, "form-own") }</p>
             <code>{ "redis-cli -p 7000 cluster nodes" }</code>
             <textarea id="own" data-testid="own-text" aria-label="CLUSTER NODES" spellcheck="false" value={text} {oninput} />
-            { for status.map(|it| state_line(s, it.state.id(), &it.text)) }
+            { for status.map(|it| state_line(cx, it.state.id(), &it.text)) }
             { for summary }
             <button type="submit" class="main" data-testid="form-done">{ t!(w, "do-it") }</button>
-            <button type="button" class="main quiet" data-testid="form-cancel" onclick={s.on(Msg::LetGo)}>{ t!(w, "cancel") }</button>
+            <button type="button" class="main quiet" data-testid="form-cancel" onclick={cx.on(Msg::Dismiss)}>{ t!(w, "cancel") }</button>
         </form>
     }
 }
 
 /// Returns the cluster status for a paste. The last result is cached, because the form re-renders
 /// while the simulation runs and a paste can have thousands of nodes.
-fn status(text: &str, lang: Lang) -> Option<Status> {
+fn cached_status(text: &str, lang: Lang) -> Option<Status> {
     thread_local! {
         static LAST: RefCell<(String, Lang, Option<Status>)> = RefCell::default();
     }

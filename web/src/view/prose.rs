@@ -7,9 +7,9 @@ use super::{ViewContext, versions};
 use crate::{i18n::Script, platform};
 
 /// Renders inline text. Chinese gets one element per clause, so that lines break after punctuation.
-pub(super) fn spans(s: ViewContext<'_>, stop: &Stop, text: &Text) -> Html {
-    if s.page.settings.lang.script() != Script::Han {
-        return html! { <>{ for text.iter().map(|one| span(s, stop, one)) }</> };
+pub(super) fn spans(cx: ViewContext<'_>, stop: &Stop, text: &Text) -> Html {
+    if cx.page.settings.lang.script() != Script::Han {
+        return html! { <>{ for text.iter().map(|one| span(cx, stop, one)) }</> };
     }
     let mut clauses: Vec<Vec<Html>> = vec![Vec::new()];
     let mut is_over = false;
@@ -18,7 +18,7 @@ pub(super) fn spans(s: ViewContext<'_>, stop: &Stop, text: &Text) -> Html {
             if core::mem::take(&mut is_over) {
                 clauses.push(Vec::new());
             }
-            clauses.last_mut().into_iter().for_each(|clause| clause.push(span(s, stop, one)));
+            clauses.last_mut().into_iter().for_each(|clause| clause.push(span(cx, stop, one)));
             continue;
         };
         let mut rest = text.as_str();
@@ -33,7 +33,7 @@ pub(super) fn spans(s: ViewContext<'_>, stop: &Stop, text: &Text) -> Html {
                 rest.split_at(end.map_or(rest.len(), |end| closing + end + '，'.len_utf8()));
             is_over = end.is_some();
             rest = after;
-            let piece = platform::phrased(piece);
+            let piece = platform::insert_word_breaks(piece);
             clauses
                 .last_mut()
                 .into_iter()
@@ -45,13 +45,13 @@ pub(super) fn spans(s: ViewContext<'_>, stop: &Stop, text: &Text) -> Html {
 
 /// Closes a term's tooltip when the focused term or the tooltip is clicked.
 #[expect(clippy::needless_pass_by_value, reason = "yew hands over its events")]
-pub(super) fn close(event: MouseEvent) {
+pub(super) fn close_tooltip(event: MouseEvent) {
     if platform::blur(".word:focus:hover") {
         event.prevent_default();
     }
 }
 
-fn span(s: ViewContext<'_>, stop: &Stop, span: &Span) -> Html {
+fn span(cx: ViewContext<'_>, stop: &Stop, span: &Span) -> Html {
     match span {
         Span::Text { text } => html! { { text.clone() } },
         // Keep short code on one line; long commands must be able to wrap.
@@ -62,19 +62,20 @@ fn span(s: ViewContext<'_>, stop: &Stop, span: &Span) -> Html {
         Span::Term { text, line, .. } => {
             // The definition is followed by one bullet per version-specific line.
             let lines: Vec<String> = line.split("\n• ").map(Into::into).collect();
-            let facts = versions::among(s, &lines);
+            let facts = versions::facts_in_lines(cx, &lines);
             html! {
-                <b class="word" tabindex="0" onmousedown={close} aria-label={format!("{text}: {line}")} data-line={facts.is_empty().then(|| line.clone())}>
-                    { text }if !facts.is_empty() { { versions::note(s, lines.first().map(String::as_str), &facts) } }
+                <b class="word" tabindex="0" onmousedown={close_tooltip} aria-label={format!("{text}: {line}")} data-line={facts.is_empty().then(|| line.clone())}>
+                    { text }if !facts.is_empty() { { versions::tooltip(cx, lines.first().map(String::as_str), &facts) } }
                 </b>
             }
         }
         Span::Fact { id, text, lines } => {
             // Fall back to the lesson's own lines while the version facts are not loaded.
-            let (line, facts) = (format!("• {}", lines.join("\n• ")), versions::among(s, lines));
+            let (line, facts) =
+                (format!("• {}", lines.join("\n• ")), versions::facts_in_lines(cx, lines));
             html! {
-                <span class="word fact" tabindex="0" onmousedown={close} data-testid="fact" data-fact={id.clone()} aria-label={format!("{text}: {line}")} data-line={facts.is_empty().then_some(line)}>
-                    { text }if !facts.is_empty() { { versions::note(s, None, &facts) } }
+                <span class="word fact" tabindex="0" onmousedown={close_tooltip} data-testid="fact" data-fact={id.clone()} aria-label={format!("{text}: {line}")} data-line={facts.is_empty().then_some(line)}>
+                    { text }if !facts.is_empty() { { versions::tooltip(cx, None, &facts) } }
                 </span>
             }
         }
@@ -82,7 +83,7 @@ fn span(s: ViewContext<'_>, stop: &Stop, span: &Span) -> Html {
             html! { <a href={to.clone()} target="_blank" rel="noopener">{ text.clone() }</a> }
         }
         Span::Run { text, ask } => {
-            let number = stop.number(ask).unwrap_or(text).to_owned();
+            let number = stop.value(ask).unwrap_or(text).to_owned();
             html! { <b class="run" data-testid="run-number">{ number }</b> }
         }
     }

@@ -7,10 +7,10 @@ use super::ViewContext;
 use crate::{model::Route, t};
 
 /// The procedure with this ID; without one, or with an unknown one, the list.
-pub(super) fn repairs(s: ViewContext<'_>, id: Option<&str>) -> Html {
-    let (w, lang) = (s.words, s.page.settings.lang);
+pub(super) fn repairs(cx: ViewContext<'_>, id: Option<&str>) -> Html {
+    let (w, lang) = (cx.messages, cx.page.settings.lang);
     if let Some(found) = id.and_then(|id| repairs::find(id, lang)) {
-        return procedure(s, &found);
+        return procedure(cx, &found);
     }
     let entry = |one: Procedure| {
         html! { <li>{ link(&one.id, &one.title) }<p>{ one.when }</p></li> }
@@ -25,7 +25,7 @@ pub(super) fn repairs(s: ViewContext<'_>, id: Option<&str>) -> Html {
     }
 }
 
-fn procedure(s: ViewContext<'_>, procedure: &Procedure) -> Html {
+fn procedure(cx: ViewContext<'_>, procedure: &Procedure) -> Html {
     let mut next = 1;
     let sections = procedure.sections.iter().map(|section| {
         let start = next.to_string();
@@ -52,7 +52,7 @@ fn procedure(s: ViewContext<'_>, procedure: &Procedure) -> Html {
                 <h2>{ procedure.see_also_heading.clone() }</h2>
                 <ul>{ for others }</ul>
             }
-            <p><a href={Route::Repairs { id: None }.fragment()}>{ t!(s.words, "repairs-all") }</a></p>
+            <p><a href={Route::Repairs { id: None }.fragment()}>{ t!(cx.messages, "repairs-all") }</a></p>
         </main>
     }
 }

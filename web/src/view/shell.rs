@@ -1,40 +1,40 @@
-//! The frame around every screen: one white sheet with a quiet line on top.
+//! The layout that every screen shares: the header, the menu and notices.
 
 use slotscope_tutorial::Layer;
 use yew::prelude::*;
 
 use super::{ViewContext, app::Event, drills, overlay, timeline};
 use crate::{
-    i18n::{Lang, reason, seconds},
+    i18n::{Lang, format_seconds, reason},
     model::{AttachState, LessonMsg, Msg, Notice, Overlay, Route, ShareScope, Tab, Theme},
     t,
 };
 
 /// The whole page.
-pub(super) fn shell(s: ViewContext<'_>, canvas: &NodeRef, other: &NodeRef) -> Html {
-    let page = s.page;
+pub(super) fn shell(cx: ViewContext<'_>, canvas: &NodeRef, other: &NodeRef) -> Html {
+    let page = cx.page;
     let settings = &page.settings;
     let class = classes!(
         "app",
         format!("on-{}", page.route.id()),
         page.route.is_document().then_some("is-document"),
         page.has_lanes().then_some("with-lanes"),
-        s.run.beside.is_some().then_some("side-by-side"),
-        (settings.excerpt && page.route.id() == "lab").then_some("embedded"),
-        page.lesson.aimed.then_some("aimed"),
+        cx.run.beside.is_some().then_some("side-by-side"),
+        (settings.embedded && page.route.id() == "lab").then_some("embedded"),
+        page.lesson.has_pointer_moved.then_some("aimed"),
         (!page.staging.shows(&Layer::Nodes)).then_some("flat"),
-        page.lesson.is_busy().then_some("busy"),
-        (page.route == Route::Attach && page.attached.bridge == AttachState::Lost)
+        page.lesson.is_interactive().then_some("busy"),
+        (page.route == Route::Attach && page.attached.connection == AttachState::Lost)
             .then_some("lost"),
     );
-    let in_lesson = page.route.is_told();
-    let onmousemove = (in_lesson && !page.lesson.aimed).then(|| {
-        s.link.batch_callback(|e: MouseEvent| {
+    let in_lesson = page.route.is_lesson();
+    let onmousemove = (in_lesson && !page.lesson.has_pointer_moved).then(|| {
+        cx.link.batch_callback(|e: MouseEvent| {
             let moved = e.movement_x() != 0 || e.movement_y() != 0;
-            moved.then_some(Event::Page(Msg::Lesson(LessonMsg::Aimed)))
+            moved.then_some(Event::Page(Msg::Lesson(LessonMsg::PointerMoved)))
         })
     });
-    let body = super::screen(s, canvas, other);
+    let body = super::screen(cx, canvas, other);
     html! {
         <div
             {class}
@@ -43,19 +43,19 @@ pub(super) fn shell(s: ViewContext<'_>, canvas: &NodeRef, other: &NodeRef) -> Ht
             data-lang={settings.lang.id()}
             data-theme={settings.theme.id()}
             data-route={page.route.id()}
-            data-time-us={s.run.picture.now.as_micros().to_string()}
-            data-digest={format!("{:016x}", s.run.picture.digest)}
-            data-playing={page.play.playing.to_string()}
-            data-epoch={s.run.picture.epoch().to_string()}
-            data-covered={s.run.scene.served.to_string()}
-            data-seq={s.run.picture.seq.to_string()}
+            data-time-us={cx.run.picture.now.as_micros().to_string()}
+            data-digest={format!("{:016x}", cx.run.picture.digest)}
+            data-playing={page.playback.playing.to_string()}
+            data-epoch={cx.run.picture.epoch().to_string()}
+            data-covered={cx.run.scene.served.to_string()}
+            data-seq={cx.run.picture.seq.to_string()}
             data-tab={tab_name(page.tab)}
         >
-            { header(s) }
-            { notice(s) }
+            { header(cx) }
+            { notice(cx) }
             { body }
-            { overlay::overlay(s) }
-            <p class="unseen" role="status" aria-live="polite">{ announcement(s) }</p>
+            { overlay::overlay(cx) }
+            <p class="unseen" role="status" aria-live="polite">{ announcement(cx) }</p>
         </div>
     }
 }
@@ -73,7 +73,7 @@ pub(super) const fn tab_name(tab: Tab) -> &'static str {
 }
 
 fn header(s: ViewContext<'_>) -> Html {
-    let (page, words) = (s.page, s.words);
+    let (page, words) = (s.page, s.messages);
     let place = |route: Route, text: String| {
         let (here, href) = (page.route.id() == route.id(), route.fragment());
         html! { <a {href} class={here.then_some("here")} aria-current={here.then_some("page")}>{ text }</a> }
@@ -95,7 +95,7 @@ fn header(s: ViewContext<'_>) -> Html {
     });
     let languages = Lang::ALL.into_iter().filter(|lang| *lang != page.settings.lang).map(|lang| {
         let id = format!("lang-{}", lang.id());
-        html! { <button data-testid={id} lang={lang.tag()} onclick={s.on(Msg::LangChosen(lang))}>{ lang.name() }</button> }
+        html! { <button data-testid={id} lang={lang.tag()} onclick={s.on(Msg::SetLang(lang))}>{ lang.name() }</button> }
     });
     html! {
         <header class="top">
@@ -117,10 +117,10 @@ fn header(s: ViewContext<'_>) -> Html {
                     }
                 </nav>
             }
-            if matches!(page.route, Route::Lab { .. }) && !page.settings.narrow { { timeline::futures(s) } }
+            if matches!(page.route, Route::Lab { .. }) && !page.settings.narrow { { timeline::branch_selector(s) } }
             <span class="grow" />
             if matches!(page.route, Route::Lab { .. }) && !page.settings.narrow {
-                <button data-testid="share" onclick={s.on(Msg::SharePressed)}>{ t!(words, "share") }</button>
+                <button data-testid="share" onclick={s.on(Msg::Share)}>{ t!(words, "share") }</button>
             }
             { for languages }
             { menu(s) }
@@ -129,80 +129,82 @@ fn header(s: ViewContext<'_>) -> Html {
 }
 
 /// Rare things.
-fn menu(s: ViewContext<'_>) -> Html {
-    let (page, w) = (s.page, s.words);
+fn menu(cx: ViewContext<'_>) -> Html {
+    let (page, w) = (cx.page, cx.messages);
     let theme = match page.settings.theme {
         Theme::Light => t!(w, "theme-to-dark"),
         Theme::Dark => t!(w, "theme-to-light"),
     };
-    let profile = if page.settings.on_wall() { t!(w, "to-desk") } else { t!(w, "to-wall") };
+    let profile = if page.settings.is_projected() { t!(w, "to-desk") } else { t!(w, "to-wall") };
     let in_lesson = matches!(page.route, Route::Lesson { .. });
     // The browser closes a popover by itself: on Escape, on a click elsewhere, and on a choice.
     let item = |id: &'static str, text: String, msg: Msg| {
-        html! { <button data-testid={id} popovertarget="menu" popovertargetaction="hide" onclick={s.on(msg)}>{ text }</button> }
+        html! { <button data-testid={id} popovertarget="menu" popovertargetaction="hide" onclick={cx.on(msg)}>{ text }</button> }
     };
     html! {
         <>
             <button class="more" data-testid="menu" popovertarget="menu" aria-label={t!(w, "menu")}>{ "•••" }</button>
             <div class="menu" id="menu" popover="auto">
-                if !page.settings.on_wall() { { item("theme-switch", theme, Msg::ThemeFlipped) } }
-                if !page.settings.narrow { { item("profile-switch", profile, Msg::ProfileFlipped) } }
+                if !page.settings.is_projected() { { item("theme-switch", theme, Msg::ToggleTheme) } }
+                if !page.settings.narrow { { item("profile-switch", profile, Msg::ToggleProjector) } }
                 if in_lesson {
-                    { item("start-over", t!(w, "start-over"), Msg::Lesson(LessonMsg::StartedOver)) }
-                    { item("to-map", t!(w, "learn"), Msg::Sent(Route::Map)) }
-                    { item("to-lab", t!(w, "lab"), Msg::Sent(Route::Lab { run: None })) }
+                    { item("start-over", t!(w, "start-over"), Msg::Lesson(LessonMsg::StartOver)) }
+                    { item("to-map", t!(w, "learn"), Msg::Navigate(Route::Map)) }
+                    { item("to-lab", t!(w, "lab"), Msg::Navigate(Route::Lab { run: None })) }
                 }
                 if in_lesson || matches!(page.route, Route::Lab { .. }) {
-                    { item("files", t!(w, "files"), Msg::Overlaid(Some(Overlay::Files))) }
+                    { item("files", t!(w, "files"), Msg::SetOverlay(Some(Overlay::Files))) }
                 }
-                { item("versions", t!(w, "versions-menu"), Msg::Overlaid(Some(Overlay::Versions))) }
-                { item("to-drills", t!(w, "drills"), Msg::Sent(Route::Drills { id: None, run: None })) }
-                { item("to-explain", t!(w, "explain"), Msg::Sent(Route::Explain)) }
-                { item("to-repairs", t!(w, "repairs"), Msg::Sent(Route::Repairs { id: None })) }
-                { item("to-attach", t!(w, "attach"), Msg::Sent(Route::Attach)) }
+                { item("versions", t!(w, "versions-menu"), Msg::SetOverlay(Some(Overlay::Versions))) }
+                { item("to-drills", t!(w, "drills"), Msg::Navigate(Route::Drills { id: None, run: None })) }
+                { item("to-explain", t!(w, "explain"), Msg::Navigate(Route::Explain)) }
+                { item("to-repairs", t!(w, "repairs"), Msg::Navigate(Route::Repairs { id: None })) }
+                { item("to-attach", t!(w, "attach"), Msg::Navigate(Route::Attach)) }
                 if matches!(page.route, Route::Lab { .. }) {
-                    if page.settings.narrow { { item("share", t!(w, "share"), Msg::SharePressed) } }
-                    { item("keys-help", t!(w, "keys"), Msg::Overlaid(Some(Overlay::Keys))) }
-                    { item("run-about", t!(w, "run-title"), Msg::Overlaid(Some(Overlay::Run))) }
+                    if page.settings.narrow { { item("share", t!(w, "share"), Msg::Share) } }
+                    { item("keys-help", t!(w, "keys"), Msg::SetOverlay(Some(Overlay::Shortcuts))) }
+                    { item("run-about", t!(w, "run-title"), Msg::SetOverlay(Some(Overlay::RunInfo))) }
                 }
             </div>
         </>
     }
 }
 
-fn notice(s: ViewContext<'_>) -> Html {
-    let Some(notice) = &s.page.notice else { return Html::default() };
-    let w = s.words;
+fn notice(cx: ViewContext<'_>) -> Html {
+    let Some(notice) = &cx.page.notice else { return Html::default() };
+    let w = cx.messages;
     let (kind, text) = match notice {
         Notice::LinkOld => ("link-old", t!(w, "notice-link-old")),
         Notice::LinkDamaged => ("link-damaged", t!(w, "notice-link-damaged")),
         Notice::LinkPartial(n) => ("link-partial", t!(w, "notice-link-partial", n = *n)),
         Notice::LinkDiffers => ("link-differs", t!(w, "notice-link-differs")),
         Notice::FromDrill => ("from-drill", t!(w, "notice-from-drill")),
-        Notice::Quiet => ("quiet", t!(w, "notice-quiet")),
+        Notice::NoEventAhead => ("quiet", t!(w, "notice-quiet")),
         Notice::LinesCopied => ("copied", t!(w, "notice-lines-copied")),
         Notice::TextCopied => ("copied", t!(w, "notice-text-copied")),
-        Notice::Copied { carried: 0, .. } => ("copied", t!(w, "notice-copied")),
-        Notice::Copied { carried, .. } => ("copied", t!(w, "notice-copied-with", n = *carried)),
-        Notice::NotCopied(_) => ("not-copied", t!(w, "notice-not-copied")),
-        Notice::Saved => ("saved", t!(w, "notice-saved")),
-        Notice::TellsAddresses(_) => ("addresses", t!(w, "notice-addresses")),
-        Notice::Unclear => ("unclear", t!(w, "notice-unclear")),
-        Notice::LessonMissing(e) => ("lesson", t!(w, "notice-lesson-missing", error = e.as_str())),
-        Notice::NotKept => ("not-kept", t!(w, "notice-not-kept")),
-        Notice::ProgressOld => ("progress-old", t!(w, "notice-progress-old")),
-        Notice::Luggage(key) => (*key, w.say(key, &[])),
-        Notice::Ended { job, good } => {
-            let key = if *good { "notice-done" } else { "notice-failed" };
-            ("ended", w.say(key, &[("what", reason::job(w, job).into())]))
+        Notice::LinkCopied { included: 0, .. } => ("copied", t!(w, "notice-copied")),
+        Notice::LinkCopied { included: carried, .. } => {
+            ("copied", t!(w, "notice-copied-with", n = *carried))
         }
-        Notice::Core(e) => ("core", t!(w, "notice-core", error = e.as_str())),
+        Notice::ClipboardDenied(_) => ("not-copied", t!(w, "notice-not-copied")),
+        Notice::Saved => ("saved", t!(w, "notice-saved")),
+        Notice::RevealsAddresses(_) => ("addresses", t!(w, "notice-addresses")),
+        Notice::InvalidForm => ("unclear", t!(w, "notice-unclear")),
+        Notice::LessonMissing(e) => ("lesson", t!(w, "notice-lesson-missing", error = e.as_str())),
+        Notice::StorageDenied => ("not-kept", t!(w, "notice-not-kept")),
+        Notice::ProgressOld => ("progress-old", t!(w, "notice-progress-old")),
+        Notice::ProgressTransfer(key) => (*key, w.format(key, &[])),
+        Notice::ManagerExited { subcommand: job, succeeded: good } => {
+            let key = if *good { "notice-done" } else { "notice-failed" };
+            ("ended", w.format(key, &[("what", reason::describe_manager_command(w, job).into())]))
+        }
+        Notice::Error(e) => ("core", t!(w, "notice-core", error = e.as_str())),
     };
     html! {
         <p class="notice" role="status" data-testid="notice" data-kind={kind}>
             <span>{ text }</span>
-            { offer(s, notice) }
-            <button class="icon" aria-label={t!(w, "close")} onclick={s.on(Msg::NoticeClosed)}>
+            { offer(cx, notice) }
+            <button class="icon" aria-label={t!(w, "close")} onclick={cx.on(Msg::CloseNotice)}>
                 { "✕" }
             </button>
         </p>
@@ -210,18 +212,18 @@ fn notice(s: ViewContext<'_>) -> Html {
 }
 
 /// What can be done about a notice.
-fn offer(s: ViewContext<'_>, notice: &Notice) -> Html {
-    let w = s.words;
+fn offer(cx: ViewContext<'_>, notice: &Notice) -> Html {
+    let w = cx.messages;
     let send = |what: ShareScope, text: String| {
-        html! { <button class="offer" data-testid="notice-offer" onclick={s.on(Msg::Shared(what))}>{ text }</button> }
+        html! { <button class="offer" data-testid="notice-offer" onclick={cx.on(Msg::ShareConfirmed(what))}>{ text }</button> }
     };
     match notice {
-        Notice::Copied { left_out: n @ 1.., .. } => {
+        Notice::LinkCopied { left_out: n @ 1.., .. } => {
             send(ShareScope::All, t!(w, "share-all", n = *n))
         }
-        Notice::TellsAddresses(what) => send(*what, t!(w, "share-own")),
+        Notice::RevealsAddresses(what) => send(*what, t!(w, "share-own")),
         // One click selects all of it.
-        Notice::NotCopied(text) => {
+        Notice::ClipboardDenied(text) => {
             html! { <code class="to-copy" tabindex="0" data-testid="notice-text">{ text.clone() }</code> }
         }
         _ => Html::default(),
@@ -229,14 +231,14 @@ fn offer(s: ViewContext<'_>, notice: &Notice) -> Html {
 }
 
 /// One sentence for each interesting event, for screen readers.
-fn announcement(s: ViewContext<'_>) -> String {
+fn announcement(cx: ViewContext<'_>) -> String {
     // A lesson tells by itself what matters.
-    if !matches!(s.page.route, Route::Lab { .. }) {
+    if !matches!(cx.page.route, Route::Lab { .. }) {
         return String::new();
     }
-    let Some(mark) = s.run.announced else { return String::new() };
-    let Some(record) = s.run.sim.history().item(mark.seq) else { return String::new() };
-    let seconds = seconds(record.at.as_millis());
-    let what = reason::record(s.words, &s.run.picture, record);
-    t!(s.words, "announce", seconds = seconds, what = what)
+    let Some(mark) = cx.run.announced else { return String::new() };
+    let Some(record) = cx.run.sim.history().record(mark.seq) else { return String::new() };
+    let seconds = format_seconds(record.at.as_millis());
+    let what = reason::describe_record(cx.messages, &cx.run.picture, record);
+    t!(cx.messages, "announce", seconds = seconds, what = what)
 }

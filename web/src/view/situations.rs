@@ -5,14 +5,14 @@ use slotscope_tutorial::Situation;
 use yew::prelude::*;
 
 use super::{ViewContext, versions};
-use crate::{i18n::reason, model::Msg, source::sim::like_of, t};
+use crate::{i18n::reason, model::Msg, source::sim::plan_version, t};
 
 /// Renders the catalogue.
-pub(super) fn situations(s: ViewContext<'_>) -> Html {
+pub(super) fn situations(cx: ViewContext<'_>) -> Html {
     // Mark the current situation, so that a returning user continues from there.
-    let chosen = s.run.situation.as_ref().map(|one| &one.id);
+    let chosen = cx.run.situation.as_ref().map(|one| &one.id);
     let rule = |(at, one): (usize, &Situation)| {
-        let guard = &one.rule.as_ref()?.guard;
+        let guard = &one.guard_demo.as_ref()?.guard;
         Some(html! {
             <button
                 class="situation rule"
@@ -20,10 +20,10 @@ pub(super) fn situations(s: ViewContext<'_>) -> Html {
                 data-testid="rule"
                 id={(chosen == Some(&one.id) && one.about.is_none()).then_some("chosen")}
                 data-rule={guard.clone()}
-                title={s.words.say(&format!("purpose-{guard}"), &[])}
-                onclick={s.on(Msg::RuleChosen(at))}
+                title={cx.messages.format(&format!("purpose-{guard}"), &[])}
+                onclick={cx.on(Msg::CompareWithoutRule(at))}
             >
-                { reason::rule(s.words, guard) }
+                { reason::describe_guard(cx.messages, guard) }
             </button>
         })
     };
@@ -35,35 +35,35 @@ pub(super) fn situations(s: ViewContext<'_>) -> Html {
                 data-testid="situation"
                 id={(chosen == Some(&one.id)).then_some("chosen")}
                 data-situation={one.id.clone()}
-                onclick={s.on(Msg::SituationChosen(at))}
+                onclick={cx.on(Msg::OpenSituation(at))}
             >
                 <b>{ one.title.clone() }</b>
-                if let Some(other) = one.beside.as_deref().and_then(Version::named) {
-                    <i>{ versions::name(s, like_of(&one.plan)) }{ " | " }{ versions::name(s, other) }</i>
+                if let Some(other) = one.compared_version.as_deref().and_then(Version::named) {
+                    <i>{ versions::display_name(cx, plan_version(&one.plan)) }{ " | " }{ versions::display_name(cx, other) }</i>
                 }
                 <span class="aside">{ one.story.clone() }</span>
-                <span><i>{ t!(s.words, "watch-for") }</i>{ one.watch.clone() }</span>
+                <span><i>{ t!(cx.messages, "watch-for") }</i>{ one.watch.clone() }</span>
                 <span class="question">{ one.question.clone() }</span>
             </button>
         }
     };
-    let all = || s.page.situations.iter().enumerate();
-    let pairs = || all().filter(|(_, one)| one.beside.is_some());
-    let titled = all().filter(|(_, one)| !one.title.is_empty() && one.beside.is_none());
+    let all = || cx.page.situations.iter().enumerate();
+    let pairs = || all().filter(|(_, one)| one.compared_version.is_some());
+    let titled = all().filter(|(_, one)| !one.title.is_empty() && one.compared_version.is_none());
     let (refusals, others): (Vec<_>, Vec<_>) = titled.partition(|(_, one)| one.about.is_some());
     html! {
         <main class="map" data-testid="situations">
-            <div class="map-head"><h1 class="say">{ t!(s.words, "situations-title") }</h1></div>
+            <div class="map-head"><h1 class="say">{ t!(cx.messages, "situations-title") }</h1></div>
             <div class="situation-grid">{ for others.into_iter().map(card) }</div>
             if pairs().next().is_some() {
-                <h2 class="say">{ t!(s.words, "situations-versions") }</h2>
-                { versions::mine(s) }
+                <h2 class="say">{ t!(cx.messages, "situations-versions") }</h2>
+                { versions::user_version_selector(cx) }
                 <div class="situation-grid" data-testid="situations-versions">{ for pairs().map(card) }</div>
             }
             if !refusals.is_empty() {
-                <h2 class="say">{ t!(s.words, "situations-no") }</h2>
+                <h2 class="say">{ t!(cx.messages, "situations-no") }</h2>
                 <div class="situation-grid">{ for refusals.into_iter().map(card) }</div>
-                <h2 class="say">{ t!(s.words, "situations-rules") }</h2>
+                <h2 class="say">{ t!(cx.messages, "situations-rules") }</h2>
                 <div class="situation-grid rules">{ for all().filter_map(rule) }</div>
             }
         </main>

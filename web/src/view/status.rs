@@ -6,44 +6,47 @@ use yew::prelude::*;
 
 use super::{ViewContext, console, explain, node_card, prose, sentence, timeline, versions};
 use crate::{
-    i18n::{reason, seconds},
-    model::{ClockMsg, Msg, STORY, is_stranger},
+    i18n::{format_seconds, reason},
+    model::{ClockMsg, Msg, START_STORY_ID, has_no_peers},
     scene::{NodeGlyph, Role, Segment},
     t,
 };
 
 /// The maximum number of recent events shown.
-const NEWS: usize = 5;
+const MAX_EVENTS: usize = 5;
 
 /// Renders the status panel.
-pub(super) fn now(s: ViewContext<'_>) -> Html {
-    let page = s.page;
-    let selected = s.run.selected.and_then(|host| s.run.scene.node(host)).filter(|node| !node.gone);
+pub(super) fn status_panel(cx: ViewContext<'_>) -> Html {
+    let page = cx.page;
+    let selected =
+        cx.run.selected.and_then(|host| cx.run.scene.node(host)).filter(|node| !node.is_removed);
     // A cluster-wide outage takes priority over the selected node.
     let (text, also) = match selected {
-        Some(node) if s.run.scene.is_closed() => (of_cluster(s), Some(of_node(s, node))),
-        Some(node) => (of_node(s, node), None),
-        None => (of_cluster(s), None),
+        Some(node) if cx.run.scene.is_cluster_down() => {
+            (describe_cluster(cx), Some(describe_node(cx, node)))
+        }
+        Some(node) => (describe_node(cx, node), None),
+        None => (describe_cluster(cx), None),
     };
     html! {
         <div class="whole">
-            if let Some(node) = selected { { node_card::node_card(s, node.host) } }
-            else if !opens(s) { { news(s) } }
-            { for s.run.situation.as_ref().map(|one| situation(s, one)) }
+            if let Some(node) = selected { { node_card::node_card(cx, node.host) } }
+            else if !is_at_situation_start(cx) { { event_list(cx) } }
+            { for cx.run.situation.as_ref().map(|one| situation_intro(cx, one)) }
             // Hide the status while the story is shown: it would repeat the story and push it out
             // of view.
-            <p class={if opens(s) && selected.is_none() { "unseen" } else { "say" }} data-testid="now" aria-live="polite">{ sentence(s, &text) }</p>
+            <p class={if is_at_situation_start(cx) && selected.is_none() { "unseen" } else { "say" }} data-testid="now" aria-live="polite">{ sentence(cx, &text) }</p>
             { for also.map(|text| html! { <p class="aside">{ text }</p> }) }
-            { for full_disks(s).map(|text| html! { <p class="aside" data-testid="disk-full">{ text }</p> }) }
-            if !s.run.echo.is_empty() {
+            { for full_disks(cx).map(|text| html! { <p class="aside" data-testid="disk-full">{ text }</p> }) }
+            if !cx.run.equivalent_commands.is_empty() {
                 <div class="echo" data-testid="command-echo">
-                    <span class="quiet-text">{ t!(s.words, "same-as") }</span>
-                    { for s.run.echo.iter().take(3).map(|line| html! { <code>{ line.clone() }</code> }) }
-                    if s.run.echo.len() > 3 { <code>{ format!("… (+{})", s.run.echo.len() - 3) }</code> }
-                    { for refusal(s) }
+                    <span class="quiet-text">{ t!(cx.messages, "same-as") }</span>
+                    { for cx.run.equivalent_commands.iter().take(3).map(|line| html! { <code>{ line.clone() }</code> }) }
+                    if cx.run.equivalent_commands.len() > 3 { <code>{ format!("… (+{})", cx.run.equivalent_commands.len() - 3) }</code> }
+                    { for last_error(cx) }
                 </div>
-                if !page.play.playing && !s.run.sim.has_future() {
-                    <button class="link" data-testid="go-on" onclick={s.on(Msg::Clock(ClockMsg::Play))}>{ t!(s.words, "time-stands") }</button>
+                if !page.playback.playing && !cx.run.sim.has_future() {
+                    <button class="link" data-testid="go-on" onclick={cx.on(Msg::Clock(ClockMsg::TogglePlay))}>{ t!(cx.messages, "time-stands") }</button>
                 }
             }
         </div>
@@ -51,61 +54,61 @@ pub(super) fn now(s: ViewContext<'_>) -> Html {
 }
 
 /// Whether a situation is loaded and still paused at its start.
-pub(super) fn opens(s: ViewContext<'_>) -> bool {
-    let page = s.page;
-    s.run.situation.as_ref().is_some_and(|one| !page.play.playing && s.run.now() <= one.at)
+pub(super) fn is_at_situation_start(cx: ViewContext<'_>) -> bool {
+    let page = cx.page;
+    cx.run.situation.as_ref().is_some_and(|one| !page.playback.playing && cx.run.now() <= one.at)
 }
 
 /// Renders a situation's question and what to watch for. At the start, adds its story and play
 /// button.
-fn situation(s: ViewContext<'_>, situation: &Situation) -> Html {
-    let shows_story = opens(s) || situation.watch.is_empty();
+fn situation_intro(cx: ViewContext<'_>, situation: &Situation) -> Html {
+    let shows_story = is_at_situation_start(cx) || situation.watch.is_empty();
     html! {
         <>
-            { for back(s).map(|link| html! { <p class="back-link">{ link }</p> }) }
+            { for back_link(cx).map(|link| html! { <p class="back-link">{ link }</p> }) }
             if shows_story { <p class="aside" data-testid="story">{ situation.story.clone() }</p> }
             if !situation.watch.is_empty() {
-                <p class="aside" data-testid="watch"><b>{ t!(s.words, "watch-for") }</b>{ situation.watch.clone() }</p>
+                <p class="aside" data-testid="watch"><b>{ t!(cx.messages, "watch-for") }</b>{ situation.watch.clone() }</p>
             }
             <p class="ask">{ situation.question.clone() }</p>
             // At the start, the version facts would reveal the answer.
-            if !opens(s) { { versions::block(s, &versions::among(s, &situation.versions)) } }
-            if opens(s) { { begin(s) } }
-            { for explain::facts(s) }
+            if !is_at_situation_start(cx) { { versions::fact_block(cx, &versions::facts_in_lines(cx, &situation.versions)) } }
+            if is_at_situation_start(cx) { { start_button(cx) } }
+            { for explain::incident_facts(cx) }
         </>
     }
 }
 
 /// Renders the button that starts a situation.
-pub(super) fn begin(s: ViewContext<'_>) -> Html {
+pub(super) fn start_button(cx: ViewContext<'_>) -> Html {
     html! {
-        <button class="main begin" data-testid="begin" onclick={s.on(Msg::Clock(ClockMsg::Play))}>
-            { timeline::icon("M5 3v14l12-7z") }{ t!(s.words, "press-play") }
+        <button class="main begin" data-testid="begin" onclick={cx.on(Msg::Clock(ClockMsg::TogglePlay))}>
+            { timeline::icon("M5 3v14l12-7z") }{ t!(cx.messages, "press-play") }
         </button>
     }
 }
 
 /// Names the nodes whose disk is full, if any.
-fn full_disks(s: ViewContext<'_>) -> Option<String> {
-    let full = s.run.picture.hosts.iter().filter(|machine| machine.disk_full && !machine.gone);
+fn full_disks(cx: ViewContext<'_>) -> Option<String> {
+    let full = cx.run.picture.hosts.iter().filter(|machine| machine.disk_full && !machine.gone);
     let ports: Vec<String> = full.map(|machine| machine.port.to_string()).collect();
     (!ports.is_empty())
-        .then(|| t!(s.words, "now-disk-full", ports = ports.join(&t!(s.words, "list"))))
+        .then(|| t!(cx.messages, "now-disk-full", ports = ports.join(&t!(cx.messages, "list"))))
 }
 
 /// Renders the task that a lesson set for the Lab, with a link back.
-pub(super) fn lab_task(s: ViewContext<'_>) -> Option<Html> {
-    let lesson = &s.page.lesson;
-    let lab_task = s.run.lab_task.as_ref()?;
-    let (link, stop) = (lesson.screen()?.doors.get(lab_task.door)?, lesson.stop()?);
+pub(super) fn lab_task(cx: ViewContext<'_>) -> Option<Html> {
+    let lesson = &cx.page.lesson;
+    let lab_task = cx.run.lab_task.as_ref()?;
+    let (link, stop) = (lesson.screen()?.next_links.get(lab_task.link_index)?, lesson.stop()?);
     Some(html! {
         <p class="ask lab-task" data-testid="errand" data-done={lab_task.is_done.to_string()}>
-            if lab_task.is_done { { "✓ " }{ prose::spans(s, stop, &link.learned) } }
-            else { { prose::spans(s, stop, &link.label) } }
+            if lab_task.is_done { { "✓ " }{ prose::spans(cx, stop, &link.success_text) } }
+            else { { prose::spans(cx, stop, &link.label) } }
             <span class="task-links">
-                { for back(s) }
-                if s.page.focus().is_some() {
-                    <button class="link" data-testid="all-tools" onclick={s.on(Msg::AllToolsWanted)}>{ t!(s.words, "all-tools") }</button>
+                { for back_link(cx) }
+                if cx.page.limiting_task().is_some() {
+                    <button class="link" data-testid="all-tools" onclick={cx.on(Msg::ShowAllTools)}>{ t!(cx.messages, "all-tools") }</button>
                 }
             </span>
         </p>
@@ -113,99 +116,103 @@ pub(super) fn lab_task(s: ViewContext<'_>) -> Option<Html> {
 }
 
 /// Renders a link to the most recent lesson.
-pub(super) fn back(s: ViewContext<'_>) -> Option<Html> {
-    let id = &s.page.lesson.player.as_ref()?.lesson().id;
-    (id != STORY).then(|| html! {
-        <a class="link" href={format!("#/learn/{id}")}>{ t!(s.words, "back-to-lesson", n = id.trim_start_matches('0')) }</a>
+pub(super) fn back_link(cx: ViewContext<'_>) -> Option<Html> {
+    let id = &cx.page.lesson.player.as_ref()?.lesson().id;
+    (id != START_STORY_ID).then(|| html! {
+        <a class="link" href={format!("#/learn/{id}")}>{ t!(cx.messages, "back-to-lesson", n = id.trim_start_matches('0')) }</a>
     })
 }
 
 /// Renders the error reply to the last action, if any.
-fn refusal(s: ViewContext<'_>) -> Option<Html> {
-    let past = s.run.sim.history().until(s.run.now()).iter().rev();
+fn last_error(cx: ViewContext<'_>) -> Option<Html> {
+    let past = cx.run.sim.history().until(cx.run.now()).iter().rev();
     let answer =
         past.take_while(|r| !matches!(r.what, What::Did(_))).find_map(|r| match &r.what {
             What::Answer(text) if text.starts_with("(error)") => Some(text.clone()),
             _ => None,
         })?;
-    let gloss = console::gloss(s.words, &answer);
+    let gloss = console::explain_error(cx.messages, &answer);
     Some(
         html! { <p class="refusal" role="alert" data-testid="refusal">{ gloss.unwrap_or(answer) }</p> },
     )
 }
 
 /// Lists recent events, newest last. Clicking one seeks to it.
-pub(super) fn news(s: ViewContext<'_>) -> Html {
-    let (history, now) = (s.run.sim.history(), s.run.now());
-    let news = history.news();
+pub(super) fn event_list(cx: ViewContext<'_>) -> Html {
+    let (history, now) = (cx.run.sim.history(), cx.run.now());
+    let news = history.key_events();
     let past = &news[..news.partition_point(|mark| mark.at <= now)];
-    let rows = past[past.len().saturating_sub(NEWS)..].iter().filter_map(|mark| {
-        let record = history.item(mark.seq)?;
+    let rows = past[past.len().saturating_sub(MAX_EVENTS)..].iter().filter_map(|mark| {
+        let record = history.record(mark.seq)?;
         let to = ClockMsg::ToRecord(mark.seq, mark.at);
         Some(html! {
             <li key={mark.seq.to_string()}>
-                <button class="link" onclick={s.on(Msg::Clock(to))}>
-                    <small>{ seconds(mark.at.as_millis()) }</small>
-                    <span>{ reason::record(s.words, &s.run.picture, record) }</span>
+                <button class="link" onclick={cx.on(Msg::Clock(to))}>
+                    <small>{ format_seconds(mark.at.as_millis()) }</small>
+                    <span>{ reason::describe_record(cx.messages, &cx.run.picture, record) }</span>
                 </button>
             </li>
         })
     });
-    html! { <ol class="news" aria-label={t!(s.words, "news")}>{ for rows }</ol> }
+    html! { <ol class="news" aria-label={t!(cx.messages, "news")}>{ for rows }</ol> }
 }
 
 /// Describes a node's slots: as a range if they are contiguous, otherwise as a count.
-fn slots_of(s: ViewContext<'_>, host: HostIdx) -> String {
+fn describe_slots(cx: ViewContext<'_>, host: HostIdx) -> String {
     let owned: Vec<&Segment> =
-        s.run.scene.ruler.iter().filter(|piece| piece.owner == Some(host)).collect();
+        cx.run.scene.ruler.iter().filter(|piece| piece.owner == Some(host)).collect();
     let count: u32 = owned.iter().map(|piece| piece.len()).sum();
     match owned.as_slice() {
-        [one] => t!(s.words, "slots-range", from = one.from.to_string(), to = one.to.to_string()),
-        _ => t!(s.words, "slots-count", n = u64::from(count)),
+        [one] => {
+            t!(cx.messages, "slots-range", from = one.from.to_string(), to = one.to.to_string())
+        }
+        _ => t!(cx.messages, "slots-count", n = u64::from(count)),
     }
 }
 
 /// Describes the selected node, if any.
-pub(super) fn of_selected(s: ViewContext<'_>) -> Option<String> {
-    let node = s.run.selected.and_then(|host| s.run.scene.node(host));
-    node.filter(|node| !node.gone).map(|node| of_node(s, node))
+pub(super) fn describe_selected(cx: ViewContext<'_>) -> Option<String> {
+    let node = cx.run.selected.and_then(|host| cx.run.scene.node(host));
+    node.filter(|node| !node.is_removed).map(|node| describe_node(cx, node))
 }
 
 /// Returns the node that took over a dead master's slots.
-pub(super) fn heir<'a>(s: ViewContext<'a>, dead: &NodeGlyph) -> Option<&'a NodeGlyph> {
+pub(super) fn find_successor<'a>(cx: ViewContext<'a>, dead: &NodeGlyph) -> Option<&'a NodeGlyph> {
     let was_master = !dead.up && !matches!(dead.role, Role::Voter | Role::Replica);
     let is_successor = |other: &&NodeGlyph| {
         other.role == Role::Voter && other.shard.is_some() && other.shard == dead.shard
     };
-    s.run.scene.nodes.iter().find(is_successor).filter(|_| was_master)
+    cx.run.scene.nodes.iter().find(is_successor).filter(|_| was_master)
 }
 
-fn of_node(s: ViewContext<'_>, node: &NodeGlyph) -> String {
-    let (w, picture) = (s.words, &s.run.picture);
+fn describe_node(cx: ViewContext<'_>, node: &NodeGlyph) -> String {
+    let (w, picture) = (cx.messages, &cx.run.picture);
     let port = node.port.to_string();
-    let copies: Vec<String> = s
+    let copies: Vec<String> = cx
         .run
         .scene
         .nodes
         .iter()
-        .filter(|other| other.master == Some(node.host) && !other.gone && (other.up || !node.up))
+        .filter(|other| {
+            other.master == Some(node.host) && !other.is_removed && (other.up || !node.up)
+        })
         .map(|other| other.port.to_string())
         .collect();
     let names = copies.join(&t!(w, "list"));
-    let mut nodes = s.run.scene.nodes.iter();
+    let mut nodes = cx.run.scene.nodes.iter();
     let has_live_replica = nodes.any(|other| other.master == Some(node.host) && other.up);
     match (node.role, node.up) {
-        (Role::Voter, true) if node.lid => {
-            t!(w, "now-master-closed", port = port, slots = slots_of(s, node.host))
+        (Role::Voter, true) if node.refuses_clients => {
+            t!(w, "now-master-closed", port = port, slots = describe_slots(cx, node.host))
         }
         (Role::Voter, true) if copies.is_empty() => {
-            t!(w, "now-master-alone", port = port, slots = slots_of(s, node.host))
+            t!(w, "now-master-alone", port = port, slots = describe_slots(cx, node.host))
         }
         (Role::Voter, true) => t!(
             w,
             "now-master",
             port = port,
-            slots = slots_of(s, node.host),
+            slots = describe_slots(cx, node.host),
             n = copies.len(),
             copies = names
         ),
@@ -213,7 +220,7 @@ fn of_node(s: ViewContext<'_>, node: &NodeGlyph) -> String {
         (Role::Voter, false) if !has_live_replica => t!(w, "now-dead-all", port = port),
         (Role::Voter, false) => t!(w, "now-dead", port = port, n = copies.len(), copies = names),
         (Role::Replica, false) => t!(w, "now-dead-replica", port = port),
-        (_, false) => match heir(s, node) {
+        (_, false) => match find_successor(cx, node) {
             Some(new) => t!(w, "now-replaced", port = port, new = new.port.to_string()),
             None => t!(w, "now-off", port = port),
         },
@@ -223,42 +230,42 @@ fn of_node(s: ViewContext<'_>, node: &NodeGlyph) -> String {
             }
             None => t!(w, "now-lost", port = port),
         },
-        (Role::Empty, true) if is_stranger(picture, node.host) => {
+        (Role::Empty, true) if has_no_peers(picture, node.host) => {
             t!(w, "now-stranger", port = port)
         }
         (Role::Empty, true) => t!(w, "now-empty", port = port),
-        (Role::Lone, true) => t!(w, "node-lone", port = port),
-        (Role::Watcher, true) => t!(w, "node-watcher", port = port),
+        (Role::Standalone, true) => t!(w, "node-lone", port = port),
+        (Role::Sentinel, true) => t!(w, "node-watcher", port = port),
     }
 }
 
 /// Describes the cluster: the cause of an outage, or else a missing master, or else its size.
-pub(super) fn of_cluster(s: ViewContext<'_>) -> String {
-    let (w, scene) = (s.words, &s.run.scene);
+pub(super) fn describe_cluster(cx: ViewContext<'_>) -> String {
+    let (w, scene) = (cx.messages, &cx.run.scene);
     // Ignore nodes that have not joined the cluster.
     let outside = |node: &NodeGlyph| {
-        scene.voters > 0 && node.role == Role::Empty && is_stranger(&s.run.picture, node.host)
+        scene.voters > 0 && node.role == Role::Empty && has_no_peers(&cx.run.picture, node.host)
     };
-    let here = scene.nodes.iter().filter(|node| !node.gone && !outside(node));
-    let (running, closed) = here
-        .clone()
-        .filter(|n| n.up)
-        .fold((0_u64, 0_u64), |(all, closed), node| (all + 1, closed + u64::from(node.lid)));
+    let here = scene.nodes.iter().filter(|node| !node.is_removed && !outside(node));
+    let (running, closed) =
+        here.clone().filter(|n| n.up).fold((0_u64, 0_u64), |(all, closed), node| {
+            (all + 1, closed + u64::from(node.refuses_clients))
+        });
     if running == 0 {
         return t!(w, "now-nobody");
     }
     if scene.uncovered == 16_384 {
         return t!(w, "now-no-slots");
     }
-    if scene.is_closed() && scene.voters_up < scene.majority {
+    if scene.is_cluster_down() && scene.voters_up < scene.majority {
         return t!(w, "now-minority", up = scene.voters_up, of = scene.voters);
     }
     if scene.uncovered > 0 {
-        return t!(w, "now-uncovered", n = w.number(u64::from(scene.uncovered)));
+        return t!(w, "now-uncovered", n = w.format_number(u64::from(scene.uncovered)));
     }
     let dead = here.clone().find(|node| node.role == Role::Voter && !node.up);
     let is_lost = |dead: &NodeGlyph| !here.clone().any(|n| n.up && n.master == Some(dead.host));
-    if scene.is_closed() {
+    if scene.is_cluster_down() {
         return match dead {
             Some(dead) if is_lost(dead) => {
                 t!(w, "now-closed-lost", port = dead.port.to_string())
@@ -273,7 +280,7 @@ pub(super) fn of_cluster(s: ViewContext<'_>) -> String {
     if let Some(dead) = dead {
         // With `cluster-require-full-coverage`, all nodes stop serving once they detect the
         // failure.
-        let stops = s.run.picture.views.iter().flatten().any(|view| view.serving.full_coverage);
+        let stops = cx.run.picture.views.iter().flatten().any(|view| view.serving.full_coverage);
         let what = match (is_lost(dead), stops) {
             (true, true) => "now-missing-soon",
             (true, false) => "now-missing-lost",

@@ -13,9 +13,9 @@ use crate::{
 };
 
 /// Returns the display name of a version.
-pub(super) fn name(s: ViewContext<'_>, version: Version) -> String {
+pub(super) fn display_name(cx: ViewContext<'_>, version: Version) -> String {
     match version {
-        Version::Slotscope => t!(s.words, "like-own"),
+        Version::Slotscope => t!(cx.messages, "like-own"),
         Version::Redis7 => "Redis 7.0".into(),
         Version::Redis8 => "Redis 8".into(),
         Version::Valkey9 => "Valkey 9".into(),
@@ -23,62 +23,63 @@ pub(super) fn name(s: ViewContext<'_>, version: Version) -> String {
 }
 
 /// Renders one button per version, with `now` pressed.
-pub(super) fn choice(
-    s: ViewContext<'_>,
+pub(super) fn version_selector(
+    cx: ViewContext<'_>,
     id: &'static str,
     now: Option<Version>,
     chosen: &dyn Fn(Version) -> VersionMsg,
 ) -> Html {
     let button = |version: Version| {
         html! {
-            <button type="button" data-testid={id} data-version={version.name()} aria-pressed={(now == Some(version)).to_string()} onclick={s.on(Msg::Version(chosen(version)))}>{ name(s, version) }</button>
+            <button type="button" data-testid={id} data-version={version.name()} aria-pressed={(now == Some(version)).to_string()} onclick={cx.on(Msg::Version(chosen(version)))}>{ display_name(cx, version) }</button>
         }
     };
-    html! { <span class="choice" role="group" aria-label={s.words.say(id, &[])}>{ for VERSIONS.map(button) }</span> }
+    html! { <span class="choice" role="group" aria-label={cx.messages.format(id, &[])}>{ for VERSIONS.map(button) }</span> }
 }
 
 /// Renders the "My servers are …" selector. Clicking the selected version clears it.
-pub(super) fn mine(s: ViewContext<'_>) -> Html {
-    let now = s.page.settings.servers;
-    let chosen = |version| VersionMsg::Mine(Some(version).filter(|_| now != Some(version)));
+pub(super) fn user_version_selector(cx: ViewContext<'_>) -> Html {
+    let now = cx.page.settings.reader_version;
+    let chosen =
+        |version| VersionMsg::SetReaderVersion(Some(version).filter(|_| now != Some(version)));
     html! {
         // Keep the click from closing the enclosing tooltip.
         <span class="mine" onmousedown={|event: MouseEvent| event.stop_propagation()}>
-            { t!(s.words, "my-servers") }{ choice(s, "my-servers", now, &chosen) }
+            { t!(cx.messages, "my-servers") }{ version_selector(cx, "my-servers", now, &chosen) }
         </span>
     }
 }
 
 /// Renders a button that names the simulated version and opens the versions dialog.
-pub(super) fn sign(s: ViewContext<'_>) -> Html {
-    let like = s.run.like();
+pub(super) fn version_button(cx: ViewContext<'_>) -> Html {
+    let like = cx.run.version();
     html! {
-        <button class="like" data-testid="like-sign" data-version={like.name()} onclick={s.on(Msg::Overlaid(Some(Overlay::Versions)))}>{ behaves(s) }</button>
+        <button class="like" data-testid="like-sign" data-version={like.name()} onclick={cx.on(Msg::SetOverlay(Some(Overlay::Versions)))}>{ simulated_version_label(cx) }</button>
     }
 }
 
-fn behaves(s: ViewContext<'_>) -> String {
-    match s.run.like() {
-        Version::Slotscope => t!(s.words, "like-own"),
-        like => t!(s.words, "like-sign", version = name(s, like)),
+fn simulated_version_label(cx: ViewContext<'_>) -> String {
+    match cx.run.version() {
+        Version::Slotscope => t!(cx.messages, "like-own"),
+        like => t!(cx.messages, "like-sign", version = display_name(cx, like)),
     }
 }
 
 /// Returns the facts whose text appears in `lines`.
-pub(super) fn among<'a>(s: ViewContext<'a>, lines: &[String]) -> Vec<&'a LocalizedFact> {
-    s.page.by_version.iter().filter(|fact| fact.is_among(lines)).collect()
+pub(super) fn facts_in_lines<'a>(cx: ViewContext<'a>, lines: &[String]) -> Vec<&'a LocalizedFact> {
+    cx.page.version_facts.iter().filter(|fact| fact.is_contained_in(lines)).collect()
 }
 
 /// Returns the facts that affect the Why card with this ID.
-pub(super) fn of_card<'a>(s: ViewContext<'a>, id: &str) -> Vec<&'a LocalizedFact> {
-    s.page.by_version.iter().filter(|fact| fact.cards.iter().any(|card| card == id)).collect()
+pub(super) fn facts_for_card<'a>(cx: ViewContext<'a>, id: &str) -> Vec<&'a LocalizedFact> {
+    cx.page.version_facts.iter().filter(|fact| fact.cards.iter().any(|card| card == id)).collect()
 }
 
 /// Renders a fact for every version. With `only_mine`, shows only the user's version if one is set.
-fn lines(s: ViewContext<'_>, fact: &LocalizedFact, only_mine: bool) -> Html {
-    let mine = s.page.settings.servers.map(|version| fact.on(version));
+fn fact_lines(cx: ViewContext<'_>, fact: &LocalizedFact, only_mine: bool) -> Html {
+    let mine = cx.page.settings.reader_version.map(|version| fact.line_for(version));
     let line = |line: &String| match mine {
-        Some(mine) if mine == line.as_str() => Some(yours(s, fact)),
+        Some(mine) if mine == line.as_str() => Some(user_fact_line(cx, fact)),
         Some(_) if only_mine => None,
         _ => Some(html! { <span class="on" data-testid="fact-line">{ line }</span> }),
     };
@@ -86,82 +87,86 @@ fn lines(s: ViewContext<'_>, fact: &LocalizedFact, only_mine: bool) -> Html {
 }
 
 /// Renders a fact for the user's version, highlighted.
-fn yours(s: ViewContext<'_>, fact: &LocalizedFact) -> Html {
+fn user_fact_line(cx: ViewContext<'_>, fact: &LocalizedFact) -> Html {
     html! {
-        if let Some(version) = s.page.settings.servers {
+        if let Some(version) = cx.page.settings.reader_version {
             <span class="on yours" data-testid="fact-yours" data-version={version.name()}>
-                <b>{ t!(s.words, "your-servers") }</b>{ " " }{ fact.on(version) }
+                <b>{ t!(cx.messages, "your-servers") }</b>{ " " }{ fact.line_for(version) }
             </span>
         }
     }
 }
 
 /// Renders facts as a block below a card or a story.
-pub(super) fn block(s: ViewContext<'_>, facts: &[&LocalizedFact]) -> Html {
+pub(super) fn fact_block(cx: ViewContext<'_>, facts: &[&LocalizedFact]) -> Html {
     html! {
         if !facts.is_empty() {
             <div class="versions" data-testid="by-version">
-                { for facts.iter().map(|fact| lines(s, fact, true)) }{ mine(s) }
+                { for facts.iter().map(|fact| fact_lines(cx, fact, true)) }{ user_version_selector(cx) }
             </div>
         }
     }
 }
 
 /// Renders a tooltip with an optional definition and the facts for each version.
-pub(super) fn note(s: ViewContext<'_>, definition: Option<&str>, facts: &[&LocalizedFact]) -> Html {
+pub(super) fn tooltip(
+    cx: ViewContext<'_>,
+    definition: Option<&str>,
+    facts: &[&LocalizedFact],
+) -> Html {
     html! {
         <span class="word-note">
             { for definition.map(|text| html! { <span class="version-fact">{ text }</span> }) }
-            { for facts.iter().map(|fact| lines(s, fact, false)) }
-            <span class="version-fact" data-testid="plays-like">{ t!(s.words, "plays-like", rules = behaves(s)) }</span>
-            { mine(s) }
+            { for facts.iter().map(|fact| fact_lines(cx, fact, false)) }
+            <span class="version-fact" data-testid="plays-like">{ t!(cx.messages, "plays-like", rules = simulated_version_label(cx)) }</span>
+            { user_version_selector(cx) }
         </span>
     }
 }
 
 /// Renders a short label with the facts in a tooltip, for tight spaces.
-pub(super) fn word(s: ViewContext<'_>, facts: &[&LocalizedFact]) -> Html {
+pub(super) fn tooltip_label(cx: ViewContext<'_>, facts: &[&LocalizedFact]) -> Html {
     html! {
         if !facts.is_empty() {
-            <span class="word fact" tabindex="0" onmousedown={prose::close} data-testid="fact">{ t!(s.words, "by-version") }{ note(s, None, facts) }</span>
+            <span class="word fact" tabindex="0" onmousedown={prose::close_tooltip} data-testid="fact">{ t!(cx.messages, "by-version") }{ tooltip(cx, None, facts) }</span>
         }
     }
 }
 
 /// Renders the facts in `texts` that differ between the user's version and the simulated one.
-pub(super) fn otherwise(s: ViewContext<'_>, texts: &[&Text]) -> Html {
-    let Some(mine) = s.page.settings.servers else { return Html::default() };
+pub(super) fn differing_facts(cx: ViewContext<'_>, texts: &[&Text]) -> Html {
+    let Some(mine) = cx.page.settings.reader_version else { return Html::default() };
     let spans = || texts.iter().flat_map(|text| text.iter());
     let differs = |fact: &&LocalizedFact| {
-        fact.on(mine) != fact.on(s.run.like())
+        fact.line_for(mine) != fact.line_for(cx.run.version())
             && spans().any(|span| matches!(span, Span::Fact { id, .. } if *id == fact.id))
     };
-    let facts = s.page.by_version.iter().filter(differs);
-    facts.map(|fact| html! { <p class="versions">{ yours(s, fact) }</p> }).collect()
+    let facts = cx.page.version_facts.iter().filter(differs);
+    facts.map(|fact| html! { <p class="versions">{ user_fact_line(cx, fact) }</p> }).collect()
 }
 
 /// Renders the body of the versions dialog.
-pub(super) fn card(s: ViewContext<'_>) -> Html {
-    let (w, like) = (s.words, s.run.like());
+pub(super) fn versions_dialog(cx: ViewContext<'_>) -> Html {
+    let (w, like) = (cx.messages, cx.run.version());
     let beside = |version: Version| {
         html! {
-            <button data-testid="like-beside" data-version={version.name()} onclick={s.on(Msg::Version(VersionMsg::Beside(version)))}>{ name(s, version) }</button>
+            <button data-testid="like-beside" data-version={version.name()} onclick={cx.on(Msg::Version(VersionMsg::CompareWith(version)))}>{ display_name(cx, version) }</button>
         }
     };
-    let is_lab = matches!(s.page.route, Route::Lab { .. });
+    let is_lab = matches!(cx.page.route, Route::Lab { .. });
     html! {
         <div class="versions-card">
             if is_lab {
-                <div class="mine">{ t!(w, "like") }{ choice(s, "like", Some(like), &VersionMsg::Like) }</div>
+                <div class="mine">{ t!(w, "like") }{ version_selector(cx, "like", Some(like), &VersionMsg::Simulate) }</div>
                 <div class="mine">{ t!(w, "like-beside") }<span class="choice">{ for VERSIONS.into_iter().filter(|it| *it != like).map(beside) }</span></div>
                 <p>{ t!(w, "like-about") }</p>
             }
             if !is_lab || like == Version::Slotscope { <p data-testid="own-rules">{ t!(w, "like-own-about") }</p> }
-            { mine(s) }
+            { user_version_selector(cx) }
             <p>{ t!(w, "my-servers-about") }</p>
             <details>
                 <summary>{ t!(w, "versions-all") }</summary>
-                <div class="versions">{ for s.page.by_version.iter().map(|fact| lines(s, fact, false)) }</div>
+                <div class="versions">{ for cx.page.version_facts.iter().map(|fact| fact_lines(cx, fact, false)) }</div>
             </details>
         </div>
     }

@@ -15,109 +15,109 @@ use slotscope_core::{
 
 use super::{ViewContext, app::Event, status, versions, writes};
 use crate::{
-    i18n::{reason, seconds},
-    model::{Answer, ClockMsg, Msg, WhyQuestion},
+    i18n::{format_seconds, reason},
+    model::{ClockMsg, Msg, WhyAnswer, WhyQuestion},
     scene::id_of,
     t,
 };
 
 /// How far before the point of no return a rescue attempt starts.
-const TRY_MS: u64 = 500;
+const RESCUE_LEAD_MS: u64 = 500;
 
 /// Renders the Why tab.
-pub(super) fn why(s: ViewContext<'_>) -> Html {
-    let situation = s.run.situation.as_ref();
+pub(super) fn why(cx: ViewContext<'_>) -> Html {
+    let situation = cx.run.situation.as_ref();
     // Show a situation's story only with the decision that it is about.
-    let story =
-        situation.filter(|one| one.about.is_some_and(|about| s.run.asked == Some(about.into())));
+    let story = situation
+        .filter(|one| one.about.is_some_and(|about| cx.run.question == Some(about.into())));
     html! {
         <>
             if let Some(one) = story {
-                { for status::back(s).map(|link| html! { <p class="back-link">{ link }</p> }) }
+                { for status::back_link(cx).map(|link| html! { <p class="back-link">{ link }</p> }) }
                 <p class="aside" data-testid="watch">{ one.story.clone() }</p>
                 <p class="ask">{ one.question.clone() }</p>
             }
-            { answer(s) }
-            { for story.map(|one| beside_card(s, one)) }
+            { answer(cx) }
+            { for story.map(|one| situation_facts(cx, one)) }
         </>
     }
 }
 
 /// Renders the situation's version facts, except those already on the card.
-fn beside_card(s: ViewContext<'_>, situation: &Situation) -> Html {
-    let mut facts = versions::among(s, &situation.versions);
-    let card = match s.run.asked {
+fn situation_facts(cx: ViewContext<'_>, situation: &Situation) -> Html {
+    let mut facts = versions::facts_in_lines(cx, &situation.versions);
+    let card = match cx.run.question {
         Some(WhyQuestion::Record(seq)) => {
-            s.run.sim.history().decision(seq).map(|(_, it)| it.card().id)
+            cx.run.sim.history().decision(seq).map(|(_, it)| it.card().id)
         }
         _ => None,
     };
     facts.retain(|fact| fact.cards.iter().all(|id| Some(id.as_str()) != card));
-    versions::block(s, &facts)
+    versions::fact_block(cx, &facts)
 }
 
-fn answer(s: ViewContext<'_>) -> Html {
-    let (page, w) = (s.page, s.words);
-    match s.run.asked {
-        Some(WhyQuestion::Record(seq)) => match s.run.sim.history().item(seq) {
-            Some(record) => of_record(s, record),
+fn answer(cx: ViewContext<'_>) -> Html {
+    let (page, w) = (cx.page, cx.messages);
+    match cx.run.question {
+        Some(WhyQuestion::Record(seq)) => match cx.run.sim.history().record(seq) {
+            Some(record) => record_card(cx, record),
             None => html! { <p class="hint">{ t!(w, "why-gone") }</p> },
         },
-        Some(WhyQuestion::Gone) => html! { <p class="hint">{ t!(w, "why-gone") }</p> },
+        Some(WhyQuestion::Obsolete) => html! { <p class="hint">{ t!(w, "why-gone") }</p> },
         Some(WhyQuestion::Question(host, question)) => match page.run.answer(host, question) {
-            Some(Answer::Past(record)) => of_record(s, record),
-            Some(Answer::Now(host, answer)) => card(s, Some(host), &answer, None),
+            Some(WhyAnswer::Past(record)) => record_card(cx, record),
+            Some(WhyAnswer::Now(host, answer)) => card(cx, Some(host), &answer, None),
             None => html! { <p class="hint">{ t!(w, "why-no-answer") }</p> },
         },
-        Some(WhyQuestion::Loss(app, write)) => writes::why_lost(s, app, write),
+        Some(WhyQuestion::LostWrite(app, write)) => writes::lost_write_card(cx, app, write),
         None => html! {
             <div class="hint">
                 <p>{ t!(w, "why-none") }</p>
-                { recent(s) }
+                { recent_events(cx) }
             </div>
         },
     }
 }
 
-fn of_record(s: ViewContext<'_>, record: &Record) -> Html {
+fn record_card(cx: ViewContext<'_>, record: &Record) -> Html {
     // A log line belongs to the decision that printed it, if one did.
-    if let Some((record, decided)) = s.run.sim.history().decision(record.seq) {
-        return card(s, record.host, decided, Some(record));
+    if let Some((record, decided)) = cx.run.sim.history().decision(record.seq) {
+        return card(cx, record.host, decided, Some(record));
     }
-    plain(s, record)
+    event_card(cx, record)
 }
 
 /// Renders the description and time of a record that is not a decision.
-fn plain(s: ViewContext<'_>, record: &Record) -> Html {
+fn event_card(cx: ViewContext<'_>, record: &Record) -> Html {
     html! {
         <article class="why-card plain" data-testid="happened">
             <header>
-                <h3>{ reason::record(s.words, &s.run.picture, record) }</h3>
-                if let What::Violation(_, text) = &record.what { <p><code>{ with_ports(s, text) }</code></p> }
+                <h3>{ reason::describe_record(cx.messages, &cx.run.picture, record) }</h3>
+                if let What::Violation(_, text) = &record.what { <p><code>{ with_ports(cx, text) }</code></p> }
                 <p class="why-id">{ format!("#e{}  t={}", record.seq, record.at) }</p>
             </header>
-            { brought_by(s, record) }
+            { cause_row(cx, record) }
         </article>
     }
 }
 
 /// Replaces the host indices in a simulator message with ports.
-fn with_ports(s: ViewContext<'_>, text: &str) -> String {
+fn with_ports(cx: ViewContext<'_>, text: &str) -> String {
     // Go in reverse, because "node 1" is a prefix of "node 12".
-    s.run.picture.each().rev().fold(text.to_owned(), |text, host| {
-        text.replace(&format!("node {}", host.0), &s.run.picture.port(host).to_string())
+    cx.run.picture.all_hosts().rev().fold(text.to_owned(), |text, host| {
+        text.replace(&format!("node {}", host.0), &cx.run.picture.port(host).to_string())
     })
 }
 
 fn card(
-    s: ViewContext<'_>,
+    cx: ViewContext<'_>,
     who: Option<HostIdx>,
     decided: &Reason,
     record: Option<&Record>,
 ) -> Html {
-    let w = s.words;
+    let w = cx.messages;
     let card = decided.card();
-    let printed = record.and_then(|record| s.run.sim.history().printed(record));
+    let printed = record.and_then(|record| cx.run.sim.history().log_line(record));
     let failed = card.guards.iter().position(|g| g.outcome == Outcome::Failed);
     let place = match failed {
         Some(n) if card.guards.len() > 1 => {
@@ -125,7 +125,7 @@ fn card(
         }
         Some(_) | None => None,
     };
-    let port = who.map(|h| s.run.picture.port(h).to_string()).unwrap_or_default();
+    let port = who.map(|h| cx.run.picture.port(h).to_string()).unwrap_or_default();
     let reached = card.guards.iter().position(|guard| guard.outcome == Outcome::NotReached);
     let (evaluated, rest) = card.guards.split_at(reached.unwrap_or(card.guards.len()));
     html! {
@@ -136,34 +136,34 @@ fn card(
             data-node={port}
             data-taken={failed.is_none().to_string()}
         >
-            <header><h3>{ reason::decision(w, &s.run.picture, who, &card) }</h3></header>
-            { change(s, &card) }
-            { inevitable(s) }
+            <header><h3>{ reason::describe_decision(w, &cx.run.picture, who, &card) }</h3></header>
+            { counterfactual_row(cx, &card) }
+            { forecast_summary(cx) }
             if !evaluated.is_empty() {
-                <ol class="guards">{ for evaluated.iter().map(|g| guard(s, g)) }</ol>
+                <ol class="guards">{ for evaluated.iter().map(|g| guard(cx, g)) }</ol>
                 if evaluated.iter().any(|g| g.outcome == Outcome::Failed) {
                     <p class="hint signs-of">{ t!(w, "guard-signs") }</p>
                 }
             }
-            { for note(s, &card, record) }
-            { versions::block(s, &versions::of_card(s, card.id)) }
+            { for note(cx, &card, record) }
+            { versions::fact_block(cx, &versions::facts_for_card(cx, card.id)) }
             <details>
                 <summary>{ t!(w, "why-more") }</summary>
                 <div>
-                    if !rest.is_empty() { <ol class="guards">{ for rest.iter().map(|g| guard(s, g)) }</ol> }
+                    if !rest.is_empty() { <ol class="guards">{ for rest.iter().map(|g| guard(cx, g)) }</ol> }
                     <p class="why-id">
                         { match record {
                             Some(r) => format!("#e{}  t={}", r.seq, r.at),
-                            None => format!("t={}", s.run.picture.now),
+                            None => format!("t={}", cx.run.picture.now),
                         } }
                     </p>
                     <p class="why-decision">
                         <span class="term">{ t!(w, "why-decision") }</span>
-                        <b>{ w.say(&reason::key("decision", card.decision), &[]) }</b>
+                        <b>{ w.format(&reason::message_id("decision", card.decision), &[]) }</b>
                         if let Some(place) = place { <span class="place">{ place }</span> }
                     </p>
-                    if !card.facts.is_empty() { { facts(s, &card) } }
-                    if let Some(record) = record { { brought_by(s, record) } }
+                    if !card.facts.is_empty() { { facts(cx, &card) } }
+                    if let Some(record) = record { { cause_row(cx, record) } }
                     if let Some(line) = printed.or(card.log.as_ref()) {
                         <p class="why-row"><span class="term">{ t!(w, "why-log") }</span><code>{ line }</code></p>
                     }
@@ -178,8 +178,8 @@ fn card(
     }
 }
 
-fn guard(s: ViewContext<'_>, g: &Guard) -> Html {
-    let w = s.words;
+fn guard(cx: ViewContext<'_>, g: &Guard) -> Html {
+    let w = cx.messages;
     let (state, sign) = match g.outcome {
         Outcome::Passed => ("held", "✓"),
         Outcome::Failed => ("failed", "✗"),
@@ -194,13 +194,13 @@ fn guard(s: ViewContext<'_>, g: &Guard) -> Html {
         Outcome::NotReached => t!(w, "guard-not-reached"),
         Outcome::Passed | Outcome::Failed if flag || unknown => String::new(),
         Outcome::Failed if let (Number::Ms(left), Number::Ms(0)) = (g.left, g.right) => {
-            t!(w, "guard-left", seconds = seconds(left))
+            t!(w, "guard-left", seconds = format_seconds(left))
         }
         Outcome::Passed | Outcome::Failed => {
-            let number = |n| reason::number(w, &s.run.picture, n);
+            let number = |n| reason::format_card_value(w, &cx.run.picture, n);
             // Negate the relation of a failed guard, so that the printed comparison is true.
             let relation = if g.outcome == Outcome::Failed {
-                opposite(g.relation).sign()
+                negate(g.relation).sign()
             } else {
                 g.relation.sign()
             };
@@ -210,13 +210,13 @@ fn guard(s: ViewContext<'_>, g: &Guard) -> Html {
     html! {
         <li class={state} data-testid="guard" data-state={state} data-guard={g.id}>
             <span class="sign" aria-label={state}>{ sign }</span>
-            <span class="guard-text">{ w.say(&reason::key("guard", g.id), &[]) }</span>
+            <span class="guard-text">{ w.format(&reason::message_id("guard", g.id), &[]) }</span>
             <span class="numbers">{ numbers }</span>
         </li>
     }
 }
 
-const fn opposite(relation: Relation) -> Relation {
+const fn negate(relation: Relation) -> Relation {
     match relation {
         Relation::Equal => Relation::NotEqual,
         Relation::NotEqual => Relation::Equal,
@@ -227,12 +227,12 @@ const fn opposite(relation: Relation) -> Relation {
     }
 }
 
-fn facts(s: ViewContext<'_>, card: &Card) -> Html {
+fn facts(cx: ViewContext<'_>, card: &Card) -> Html {
     let row = |fact: &Fact| {
         html! {
             <>
-                <dt>{ s.words.say(&reason::key("fact", fact.id), &[]) }</dt>
-                <dd>{ reason::number(s.words, &s.run.picture, fact.value) }</dd>
+                <dt>{ cx.messages.format(&reason::message_id("fact", fact.id), &[]) }</dt>
+                <dd>{ reason::format_card_value(cx.messages, &cx.run.picture, fact.value) }</dd>
             </>
         }
     };
@@ -240,13 +240,13 @@ fn facts(s: ViewContext<'_>, card: &Card) -> Html {
 }
 
 /// Renders a link to the message that caused `record`.
-fn brought_by(s: ViewContext<'_>, record: &Record) -> Html {
-    let w = s.words;
-    let Some(hop) = record.cause.and_then(|seq| s.run.sim.history().arrival(seq)) else {
+fn cause_row(cx: ViewContext<'_>, record: &Record) -> Html {
+    let w = cx.messages;
+    let Some(hop) = record.cause.and_then(|seq| cx.run.sim.history().arrival(seq)) else {
         return Html::default();
     };
     let name = super::kind_name(hop.kind);
-    let text = t!(w, "brought-by", kind = name, port = s.run.picture.port(hop.from).to_string());
+    let text = t!(w, "brought-by", kind = name, port = cx.run.picture.port(hop.from).to_string());
     let sent_at = hop.sent_at;
     html! {
         <p class="why-row">
@@ -254,34 +254,36 @@ fn brought_by(s: ViewContext<'_>, record: &Record) -> Html {
             <button
                 class="link"
                 data-testid="cause"
-                onclick={s.link.callback(move |_| {
+                onclick={cx.link.callback(move |_| {
                     Event::Page(Msg::Clock(ClockMsg::To(sent_at)))
                 })}
-            >{ format!("{} {text}", super::kind_sign(hop.kind)) }</button>
+            >{ format!("{} {text}", super::kind_symbol(hop.kind)) }</button>
             <small>{ format!("t={sent_at}") }</small>
         </p>
     }
 }
 
 /// Renders the card's explanatory note, if it has one.
-fn note(s: ViewContext<'_>, card: &Card, record: Option<&Record>) -> Option<Html> {
-    let key = reason::key("note", card.id);
-    let name = |id: Option<_>| id.map(|id| s.run.picture.name(id)).unwrap_or_default();
+fn note(cx: ViewContext<'_>, card: &Card, record: Option<&Record>) -> Option<Html> {
+    let key = reason::message_id("note", card.id);
+    let name = |id: Option<_>| id.map(|id| cx.run.picture.name(id)).unwrap_or_default();
     let other = match record.map(|record| &record.what) {
         Some(What::Decided(Reason::Vote(vote)))
             if vote.refused == Some(VoteRefusal::AlreadyVoted) =>
         {
-            Some(voted_for(s, record?, vote)?)
+            Some(voted_for(cx, record?, vote)?)
         }
         _ => card.other,
     };
     let args = [("subject", name(card.subject).into()), ("other", name(other).into())];
-    s.words.has(&key).then(|| html! { <p class="why-row">{ s.words.say(&key, &args) }</p> })
+    cx.messages
+        .contains(&key)
+        .then(|| html! { <p class="why-row">{ cx.messages.format(&key, &args) }</p> })
 }
 
 /// Returns the candidate that the refusing node had already voted for.
-fn voted_for(s: ViewContext<'_>, refusal: &Record, refused: &VoteVerdict) -> Option<NodeId> {
-    let mut past = s.run.sim.history().until(refusal.at).iter().rev();
+fn voted_for(cx: ViewContext<'_>, refusal: &Record, refused: &VoteVerdict) -> Option<NodeId> {
+    let mut past = cx.run.sim.history().until(refusal.at).iter().rev();
     past.find_map(|record| match &record.what {
         What::Decided(Reason::Vote(vote))
             if record.host == refusal.host
@@ -296,35 +298,35 @@ fn voted_for(s: ViewContext<'_>, refusal: &Record, refused: &VoteVerdict) -> Opt
 
 /// Renders the smallest change that would alter the decision: a link to a counterfactual run if one
 /// was found, or else a general description.
-fn change(s: ViewContext<'_>, card: &Card) -> Html {
-    let (w, turning) = (s.words, &s.run.turning);
+fn counterfactual_row(cx: ViewContext<'_>, card: &Card) -> Html {
+    let (w, turning) = (cx.messages, &cx.run.counterfactual);
     if let Some(counterfactual) = turning.found().filter(|_| turning.is_about(card)) {
         return html! {
             <p class="change">
-                { otherwise(s, counterfactual) }{ " " }
-                <button class="link" data-testid="turn" onclick={s.on(Msg::Turned)}>{ t!(w, "turn-see") }</button>
+                { describe_counterfactual(cx, counterfactual) }{ " " }
+                <button class="link" data-testid="turn" onclick={cx.on(Msg::OpenCounterfactual)}>{ t!(w, "turn-see") }</button>
             </p>
         };
     }
-    let key = reason::key("change", card.id);
-    let name = |id: Option<_>| id.map(|id| s.run.picture.name(id)).unwrap_or_default();
+    let key = reason::message_id("change", card.id);
+    let name = |id: Option<_>| id.map(|id| cx.run.picture.name(id)).unwrap_or_default();
     let args = [("subject", name(card.subject).into()), ("other", name(card.other).into())];
-    match (turning.looks(), w.has(&key)) {
+    match (turning.is_running(), w.contains(&key)) {
         (true, _) => {
             html! { <p class="change" data-testid="turn-looks">{ t!(w, "turn-looks") }</p> }
         }
         (false, true) => {
-            html! { <p class="change">{ t!(w, "why-change") }{ " " }{ w.say(&key, &args) }</p> }
+            html! { <p class="change">{ t!(w, "why-change") }{ " " }{ w.format(&key, &args) }</p> }
         }
         (false, false) => Html::default(),
     }
 }
 
 /// Reports the time from which every sampled future has the same bad outcome.
-pub(super) fn inevitable(s: ViewContext<'_>) -> Html {
-    let (w, forecast) = (s.words, &s.run.forecast);
-    let Some(alone) = &forecast.alone else { return Html::default() };
-    if forecast.looks() {
+pub(super) fn forecast_summary(cx: ViewContext<'_>) -> Html {
+    let (w, forecast) = (cx.messages, &cx.run.forecast);
+    let Some(alone) = &forecast.unrepaired else { return Html::default() };
+    if forecast.is_running() {
         return html! { <p class="change" data-testid="doom-looks">{ t!(w, "doom-looks") }</p> };
     }
     let Some(since) = alone.inevitable() else { return Html::default() };
@@ -333,12 +335,12 @@ pub(super) fn inevitable(s: ViewContext<'_>) -> Html {
         these.fold((0, 0), |(bad, of), odds| (bad + odds.bad, of + odds.of))
     };
     let ((all, _), (bad, of)) = (sum(true), sum(false));
-    let late = forecast.helped.as_ref().and_then(Forecaster::inevitable);
+    let late = forecast.repaired.as_ref().and_then(Forecaster::inevitable);
     html! {
         <>
             <p class="change" data-testid="doom" data-since-us={since.as_micros().to_string()}>
                 <i class="swatch" />
-                { match deed_at(s, since) {
+                { match describe_action_at(cx, since) {
                     Some(deed) => t!(w, "doom-deed", at = since.to_string(), n = all, deed = deed),
                     None => t!(w, "doom-since", at = since.to_string(), n = all),
                 } }
@@ -346,10 +348,10 @@ pub(super) fn inevitable(s: ViewContext<'_>) -> Html {
             </p>
             if let Some(at) = late {
                 <p class="change"><i class="swatch helped" />{ t!(w, "doom-helped", at = at.to_string()) }{ " " }
-                    if s.run.now() < at {
+                    if cx.run.now() < at {
                         <b>{ t!(w, "doom-now") }{ " " }{ t!(w, "rescue-hint") }</b>
                     } else {
-                        <button class="link" data-testid="doom-try" onclick={s.on(Msg::Clock(ClockMsg::To(at.minus_ms(TRY_MS))))}>{ t!(w, "doom-try") }</button>
+                        <button class="link" data-testid="doom-try" onclick={cx.on(Msg::Clock(ClockMsg::To(at.minus_ms(RESCUE_LEAD_MS))))}>{ t!(w, "doom-try") }</button>
                     }
                 </p>
             }
@@ -358,23 +360,23 @@ pub(super) fn inevitable(s: ViewContext<'_>) -> Html {
 }
 
 /// Describes the action taken at `at`, if any.
-fn deed_at(s: ViewContext<'_>, at: Instant) -> Option<String> {
-    let past = s.run.sim.history().until(at).iter().rev();
+fn describe_action_at(cx: ViewContext<'_>, at: Instant) -> Option<String> {
+    let past = cx.run.sim.history().until(at).iter().rev();
     let mut near = past.take_while(|record| at.ms_since(record.at) <= 1);
     near.find_map(|record| match &record.what {
-        What::Did(action) => Some(reason::act(s.words, &s.run.picture, action)),
+        What::Did(action) => Some(reason::describe_action(cx.messages, &cx.run.picture, action)),
         _ => None,
     })
 }
 
-fn otherwise(s: ViewContext<'_>, counterfactual: &Counterfactual) -> String {
-    let w = s.words;
-    let describe = |entry: &TimedAction| reason::act(w, &s.run.picture, &entry.action);
+fn describe_counterfactual(cx: ViewContext<'_>, counterfactual: &Counterfactual) -> String {
+    let w = cx.messages;
+    let describe = |entry: &TimedAction| reason::describe_action(w, &cx.run.picture, &entry.action);
     match &counterfactual.change {
         Change::Wait => t!(w, "turn-wait", at = counterfactual.at.to_string()),
         Change::Without(entry) => t!(w, "turn-without", what = describe(entry)),
         Change::Later(entry, ms) => {
-            t!(w, "turn-later", what = describe(entry), seconds = seconds(*ms))
+            t!(w, "turn-later", what = describe(entry), seconds = format_seconds(*ms))
         }
         Change::Also(entry) => {
             t!(w, "turn-also", what = describe(entry), at = entry.at.to_string())
@@ -383,19 +385,19 @@ fn otherwise(s: ViewContext<'_>, counterfactual: &Counterfactual) -> String {
 }
 
 /// Lists recent events as starting points.
-fn recent(s: ViewContext<'_>) -> Html {
-    let w = s.words;
-    let marks = s.run.sim.history().news();
-    let upto = marks.partition_point(|m| m.at <= s.run.picture.now);
+fn recent_events(cx: ViewContext<'_>) -> Html {
+    let w = cx.messages;
+    let marks = cx.run.sim.history().key_events();
+    let upto = marks.partition_point(|m| m.at <= cx.run.picture.now);
     let rows = marks[..upto].iter().rev().take(8).filter_map(|mark| {
-        let record = s.run.sim.history().item(mark.seq)?;
+        let record = cx.run.sim.history().record(mark.seq)?;
         let (seq, at) = (mark.seq, mark.at);
         Some(html! {
             <li>
-                <button class="link" onclick={s.on(Msg::Clock(ClockMsg::ToRecord(seq, at)))}>
+                <button class="link" onclick={cx.on(Msg::Clock(ClockMsg::ToRecord(seq, at)))}>
                     <small>{ format!("{at}") }</small>
                     { " " }
-                    { reason::record(w, &s.run.picture, record) }
+                    { reason::describe_record(w, &cx.run.picture, record) }
                 </button>
             </li>
         })
@@ -408,27 +410,27 @@ fn recent(s: ViewContext<'_>) -> Html {
 }
 
 /// Questions about what did not happen, for the selected node.
-pub(super) fn questions(s: ViewContext<'_>, host: HostIdx) -> Html {
-    let w = s.words;
-    let port = s.run.picture.port(host).to_string();
+pub(super) fn questions(cx: ViewContext<'_>, host: HostIdx) -> Html {
+    let w = cx.messages;
+    let port = cx.run.picture.port(host).to_string();
     let button = |id: &'static str, at: HostIdx, why: Why, text: String| {
         html! {
-            <button data-testid="why-not" data-question={id} onclick={s.on(Msg::Asked(at, why))}>
+            <button data-testid="why-not" data-question={id} onclick={cx.on(Msg::AskWhy(at, why))}>
                 { text }
             </button>
         }
     };
-    let replica = s.run.scene.node(host).is_some_and(|n| n.master.is_some());
-    let own = s.run.picture.view(host).is_some();
+    let replica = cx.run.scene.node(host).is_some_and(|n| n.master.is_some());
+    let own = cx.run.picture.view(host).is_some();
     // Offer to ask each running master why it has not marked this node as failed.
-    let id = id_of(&s.run.picture, host);
-    let observers = s.run.picture.each().filter(|o| {
-        *o != host && s.run.scene.node(*o).is_some_and(|n| n.role == crate::scene::Role::Voter)
+    let id = id_of(&cx.run.picture, host);
+    let observers = cx.run.picture.all_hosts().filter(|o| {
+        *o != host && cx.run.scene.node(*o).is_some_and(|n| n.role == crate::scene::Role::Voter)
     });
     let about = observers.filter_map(|observer| {
         let id = id?;
-        let peer = s.run.picture.view(observer)?.peer(id)?;
-        let by = s.run.picture.port(observer).to_string();
+        let peer = cx.run.picture.view(observer)?.peer(id)?;
+        let by = cx.run.picture.port(observer).to_string();
         let text = match peer.health {
             Health::Ok => t!(w, "ask-not-pfail", by = by, port = port.clone()),
             Health::Pfail => t!(w, "ask-not-fail", by = by, port = port.clone()),

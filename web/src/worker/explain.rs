@@ -6,7 +6,7 @@ use slotscope_tutorial::{
     diagnose::{
         Label,
         incident::{Incident, Replay},
-        logs::{self, Candidate, LineGroup, Proof, TimelineEntry, Weight},
+        logs::{self, Candidate, LineGroup, QuotedLine, TimelineEntry, Weight},
         paste::{Explanation, ReadError, Reader},
         status::Status,
     },
@@ -28,7 +28,7 @@ pub struct ExplainLogs {
 }
 
 impl Job for ExplainLogs {
-    type Output = Explained;
+    type Output = LogExplanation;
 
     fn run(self, _: &mut WorkerState, files: &mut dyn Files) -> JobResult<Self> {
         Ok(explain(self.lang, files))
@@ -37,15 +37,15 @@ impl Job for ExplainLogs {
 
 /// The explanation of all files.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Explained {
+pub struct LogExplanation {
     /// Why the files could not be read; empty if they could.
-    pub refusal: String,
+    pub error: String,
     /// Whether the cluster is down, degraded or up.
     pub status: Option<Status>,
     /// The main diagnosis, followed by further findings.
     pub answers: Vec<Answer>,
     /// The heading of the further findings.
-    pub also: String,
+    pub findings_heading: String,
     /// What happened to each server, in the order of time.
     pub timeline: Vec<TimelineEntry>,
     /// The heading of the timeline.
@@ -103,21 +103,23 @@ pub struct Group {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Row {
     /// The meaning of the message; empty if it is unknown.
-    pub words: String,
+    pub meaning: String,
     /// The first line, prefixed with the count, the time and the servers.
     pub line: String,
     /// The number of lines.
-    pub times: u32,
+    pub count: u32,
     /// The lesson that teaches it: two digits, or empty.
     pub lesson: String,
     /// The id of the corresponding decision of the core, or empty.
     pub rule: String,
 }
 
-fn explain(lang: Lang, files: &mut dyn Files) -> Explained {
+fn explain(lang: Lang, files: &mut dyn Files) -> LogExplanation {
     let Explanation { report, notes, servers, .. } = match read(lang, files) {
         Ok(explanation) => explanation,
-        Err(error) => return Explained { refusal: error.message(lang), ..Explained::default() },
+        Err(error) => {
+            return LogExplanation { error: error.message(lang), ..LogExplanation::default() };
+        }
     };
     let mut shown: Vec<String> = Vec::new();
     let all = report.answer.iter().chain(&report.also);
@@ -132,20 +134,20 @@ fn explain(lang: Lang, files: &mut dyn Files) -> Explained {
         (!lines.is_empty()).then(|| Group {
             heading: format!("{} · {}", weight.heading(lang), lines.len()),
             rows: lines.iter().copied().take(ROWS_MAX).map(row).collect(),
-            left_out: lines.iter().skip(ROWS_MAX).map(|group| u64::from(group.times)).sum::<u64>()
+            left_out: lines.iter().skip(ROWS_MAX).map(|group| u64::from(group.count)).sum::<u64>()
                 + unlisted,
         })
     };
-    Explained {
-        refusal: String::new(),
+    LogExplanation {
+        error: String::new(),
         status: report.status.clone(),
         answers,
         timeline: report.timeline.clone(),
         timeline_heading: Label::Timeline.text(lang),
         notes,
         servers,
-        also: Label::Also.text(lang),
-        replay: Incident::of(&report).map(|incident| incident.replay(lang)),
+        findings_heading: Label::Also.text(lang),
+        replay: Incident::from_report(&report).map(|incident| incident.replay(lang)),
         groups: Weight::ALL.into_iter().filter_map(group).collect(),
         lines: report.lines,
     }
@@ -186,7 +188,7 @@ fn answer(lang: Lang, answer: &logs::Answer, shown: &mut Vec<String>) -> Answer 
     let mut sentences = vec![
         sentence(lang, Label::What, &answer.what),
         why,
-        sentence(lang, Label::Advice, &answer.next),
+        sentence(lang, Label::Advice, &answer.advice),
     ];
     sentences.retain(|part| !part.text.is_empty() || !part.candidates.is_empty());
     let new: Vec<String> =
@@ -197,7 +199,7 @@ fn answer(lang: Lang, answer: &logs::Answer, shown: &mut Vec<String>) -> Answer 
 }
 
 fn sentence(lang: Lang, label: Label, sentence: &logs::Sentence) -> Sentence {
-    let quoted = |proof: &Proof| join_columns(&[&proof.at, &proof.who, &proof.line]);
+    let quoted = |proof: &QuotedLine| join_columns(&[&proof.at, &proof.who, &proof.line]);
     Sentence {
         label: label.text(lang),
         text: sentence.text.clone(),
@@ -207,17 +209,17 @@ fn sentence(lang: Lang, label: Label, sentence: &logs::Sentence) -> Sentence {
 }
 
 fn row(lines: &LineGroup) -> Row {
-    let times = if lines.times > 1 { format!("{}×", lines.times) } else { String::new() };
-    let mut who: Vec<&str> = lines.who.iter().map(String::as_str).take(SERVERS_MAX).collect();
-    who.extend((lines.who.len() > SERVERS_MAX).then_some("…"));
+    let times = if lines.count > 1 { format!("{}×", lines.count) } else { String::new() };
+    let mut who: Vec<&str> = lines.servers.iter().map(String::as_str).take(SERVERS_MAX).collect();
+    who.extend((lines.servers.len() > SERVERS_MAX).then_some("…"));
     // In a merged log, the time is already followed by the server.
     let who = if lines.at.contains(' ') { String::new() } else { who.join(", ") };
     Row {
-        words: lines.words.clone(),
+        meaning: lines.explanation.clone(),
         line: join_columns(&[&times, &lines.at, &who, &lines.line]),
-        times: lines.times,
+        count: lines.count,
         lesson: lines.lesson.clone(),
-        rule: lines.rule.clone(),
+        rule: lines.decision.clone(),
     }
 }
 
@@ -229,7 +231,7 @@ fn join_columns(parts: &[&str]) -> String {
 mod tests {
     use super::*;
 
-    fn explained(files: Vec<(&'static str, Vec<u8>)>) -> Explained {
+    fn explained(files: Vec<(&'static str, Vec<u8>)>) -> LogExplanation {
         WorkerState::default().run_with_files(ExplainLogs { lang: Lang::En }, files).unwrap()
     }
 
@@ -246,7 +248,7 @@ mod tests {
     fn text_that_is_not_a_log_gets_only_an_error() {
         let explained =
             explained(vec![("novel.txt", b"It was late.\nThe cook was awake.\n".into())]);
-        assert!(!explained.refusal.is_empty());
-        assert_eq!(Explained { refusal: String::new(), ..explained }, Explained::default());
+        assert!(!explained.error.is_empty());
+        assert_eq!(LogExplanation { error: String::new(), ..explained }, LogExplanation::default());
     }
 }

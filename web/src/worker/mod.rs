@@ -8,7 +8,7 @@ pub mod drill;
 pub mod explain;
 
 use serde::{Deserialize, Serialize, de::DeserializeOwned};
-use slotscope_tutorial::{LineRequest, drill::Practice};
+use slotscope_tutorial::{LineRequest, drill::LessonShell};
 
 use drill::{DrillError, report};
 
@@ -93,7 +93,7 @@ pub trait Files {
 pub struct WorkerState {
     runs: drill::RunCache,
     drill_view: drill::ViewState,
-    lesson_shell: Practice,
+    lesson_shell: LessonShell,
 }
 
 impl WorkerState {

@@ -7,7 +7,7 @@
 use std::{fs, path::Path};
 
 use anyhow::{Context as _, Result};
-use slotscope_tutorial::{Entry, Lang, versions};
+use slotscope_tutorial::{CourseEntry, Lang, versions};
 
 /// Writes all lessons under `dist/lessons`; returns how many files these are.
 pub fn write(lessons: &Path, langs: &[&str], dist: &Path) -> Result<usize> {
@@ -17,14 +17,14 @@ pub fn write(lessons: &Path, langs: &[&str], dist: &Path) -> Result<usize> {
         fs::write(folder.join(name), bytes).with_context(|| format!("cannot write {name}"))
     };
     let loaded = slotscope_tutorial::load_each(lessons).context("the lessons cannot be read")?;
-    for error in &loaded.refused {
+    for error in &loaded.errors {
         eprintln!("left out: {error}");
     }
     let situations = slotscope_tutorial::load_situations(&lessons.with_file_name("situations"))
         .context("a situation cannot be read")?;
     let mut files = 0;
     for lang in langs {
-        let mut map: Vec<Entry> = Vec::new();
+        let mut map: Vec<CourseEntry> = Vec::new();
         for translations in loaded.lessons.chunk_by(|(_, a), (_, b)| a.id == b.id) {
             let Some(lesson) = pick_translation(translations, lang) else { continue };
             write(&format!("{}.{lang}", lesson.id), postcard::to_allocvec(lesson)?)?;
@@ -37,7 +37,7 @@ pub fn write(lessons: &Path, langs: &[&str], dist: &Path) -> Result<usize> {
         write(&format!("map.{lang}"), postcard::to_allocvec(&map)?)?;
         let localized: Vec<_> = situations
             .iter()
-            .filter_map(|situation| pick_translation(&situation.langs, lang))
+            .filter_map(|situation| pick_translation(&situation.translations, lang))
             .collect();
         write(&format!("situations.{lang}"), postcard::to_allocvec(&localized)?)?;
         files += 2;

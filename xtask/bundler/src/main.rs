@@ -78,7 +78,7 @@ fn bundle(flavour: Flavour, page: &Path, folder: &Path) -> Result<()> {
     eprintln!("lessons: {count} files");
     lessons::write_facts(&langs, &files.join(pack::FACTS))?;
     stamp::stamp(&web, folder, &files)?;
-    notes::write(&written, &langs, &folder.join(stamp::CLASS).join("notes"))?;
+    notes::write(&written, &langs, &folder.join(stamp::CLASS_DIR).join("notes"))?;
     failure_text::insert(&folder.join("index.html"))?;
     if flavour == Flavour::Release {
         pack::pack(folder)?;

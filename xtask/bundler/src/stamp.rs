@@ -17,16 +17,16 @@ use crate::pack;
 /// The placeholder for the folder's name in HTML pages.
 const BUILD_PLACEHOLDER: &str = "BUILD";
 /// The main page and its service worker, which are outside the build's folder.
-pub const OUTSIDE: [&str; 2] = ["index.html", "worker.js"];
+pub const ENTRY_FILES: [&str; 2] = ["index.html", "worker.js"];
 
 /// The folder of the class pages.
-pub const CLASS: &str = "class";
+pub const CLASS_DIR: &str = "class";
 /// The names that `ClassRoute` in the web crate recognizes.
 const CLASS_PAGES: [&str; 3] = ["index", "teach", "notes"];
 
 /// Renames `files` after its digest, and writes the pages and the service worker from `web` into `dist`.
 pub fn stamp(web: &Path, dist: &Path, files: &Path) -> Result<()> {
-    let [page, worker] = OUTSIDE.map(|name| {
+    let [page, worker] = ENTRY_FILES.map(|name| {
         fs::read_to_string(web.join(name)).with_context(|| format!("cannot read web/{name}"))
     });
     let (page, worker) = (page?, worker?);
@@ -45,11 +45,11 @@ pub fn stamp(web: &Path, dist: &Path, files: &Path) -> Result<()> {
     hasher.write(worker.as_bytes());
     let build = format!("build-{:016x}", hasher.finish());
     fs::rename(files, dist.join(&build)).context("cannot name the folder of the build")?;
-    fs::write(dist.join(OUTSIDE[0]), page.replace(BUILD_PLACEHOLDER, &build))?;
+    fs::write(dist.join(ENTRY_FILES[0]), page.replace(BUILD_PLACEHOLDER, &build))?;
     let names = serde_json::to_string(&names)?;
     let worker = format!("const BUILD = \"{build}\", FILES = {names};\n{worker}");
-    fs::write(dist.join(OUTSIDE[1]), worker).context("cannot write the worker")?;
-    write_class_pages(&web.join(CLASS), &dist.join(CLASS), &build)
+    fs::write(dist.join(ENTRY_FILES[1]), worker).context("cannot write the worker")?;
+    write_class_pages(&web.join(CLASS_DIR), &dist.join(CLASS_DIR), &build)
         .context("cannot write the class pages")
 }
 
@@ -87,7 +87,7 @@ mod tests {
         fs::create_dir(&web).unwrap();
         fs::write(web.join("index.html"), "<link href=\"BUILD/a.css\">").unwrap();
         fs::write(web.join("worker.js"), "keep(FILES)").unwrap();
-        fs::create_dir(web.join(CLASS)).unwrap();
+        fs::create_dir(web.join(CLASS_DIR)).unwrap();
         fs::write(web.join("class/page.html"), "../BUILD/a.css PAGE_NAME").unwrap();
         fs::create_dir_all(dist.join("new/lessons")).unwrap();
         fs::write(dist.join("new/a.css"), "a").unwrap();

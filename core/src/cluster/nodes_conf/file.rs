@@ -46,7 +46,7 @@ pub(crate) fn load(image: &str, now: Now) -> Result<(ClusterState, Vec<String>),
         .iter()
         .find(|line| line.flags.contains(NodeFlags::MYSELF))
         .ok_or_else(no_myself)?;
-    let mut cluster = ClusterState::alone(my_line.id, now.mono);
+    let mut cluster = ClusterState::new(my_line.id, now.mono);
     for line in &parsed.nodes {
         let peer = peer_from_line(line, now);
         if line.id == my_line.id {

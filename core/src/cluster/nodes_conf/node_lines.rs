@@ -30,7 +30,7 @@ pub(crate) fn line(cluster: &ClusterState, idx: PeerIdx, now: Now) -> Option<Nod
         master: peer.master().and_then(|idx| cluster.peers.id_of(idx)),
         ping_sent_ms: ms(peer.ping_sent),
         pong_recv_ms: ms(peer.pong_received),
-        config_epoch: cluster.shown_epoch(peer),
+        config_epoch: cluster.advertised_epoch(peer),
         connected: is_me || peer.link.up().is_some(),
         slots: peer.slots.ranges().collect(),
         migrating: open(&cluster.owners.migrating),
@@ -47,7 +47,7 @@ pub(crate) fn nodes_text(cluster: &ClusterState, now: Now) -> String {
 pub(crate) fn text(cluster: &ClusterState, now: Now, handshakes: bool) -> String {
     let mut text = String::new();
     for (idx, peer) in cluster.peers.iter() {
-        if (handshakes || peer.is_introduced())
+        if (handshakes || peer.is_handshake_done())
             && let Some(line) = line(cluster, idx, now)
         {
             line.write_to(&mut text);

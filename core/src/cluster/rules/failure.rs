@@ -62,7 +62,7 @@ pub(crate) fn suspect(ctx: &mut Ctx<'_>, idx: PeerIdx) -> bool {
     let limit_ms = ctx.node_timeout_ms();
     let now = ctx.now.mono;
     let Some(peer) = ctx.cluster.peers.get_mut(idx) else { return false };
-    if !peer.is_fine() {
+    if !peer.is_healthy() {
         return false;
     }
     let Some(silent_ms) = judge_silence(&silence(peer, now), limit_ms) else { return false };

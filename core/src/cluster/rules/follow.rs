@@ -18,7 +18,7 @@ pub(crate) enum Cause {
     /// This node's master became a replica itself.
     Grandmaster,
     /// `CLUSTER REPLICATE`.
-    Told,
+    Command,
     /// A master without replicas needs one.
     Migration,
 }
@@ -37,13 +37,13 @@ pub(crate) fn follow(ctx: &mut Ctx<'_>, master: PeerIdx, cause: Cause) {
             ctx.because(Reason::Demoted(Demotion { of, epoch, followed }));
         }
         // Either the operator asked for this, or the migration rule has logged it.
-        Cause::Told | Cause::Migration => {}
+        Cause::Command | Cause::Migration => {}
     }
     let unsubscribes = ctx.version().unsubscribes_on_role_change();
     let cluster = &mut *ctx.cluster;
     if unsubscribes {
         let slots = Arc::clone(cluster.advertised_slots());
-        cluster.lost.extend(slots.iter().chain(cluster.owners.importing.keys().copied()));
+        cluster.lost_slots.extend(slots.iter().chain(cluster.owners.importing.keys().copied()));
     }
     if cluster.is_master() {
         cluster.owners.migrating.clear();
@@ -52,7 +52,7 @@ pub(crate) fn follow(ctx: &mut Ctx<'_>, master: PeerIdx, cause: Cause) {
     cluster.set_master(PeerIdx::ME, master);
     match cause {
         Cause::SlotsLost | Cause::Grandmaster => cluster.pending.sync(),
-        Cause::Told | Cause::Migration => cluster.pending.write(),
+        Cause::Command | Cause::Migration => cluster.pending.write(),
     }
     cluster.pending.serving = true;
     super::candidacy::on_role_change(ctx);

@@ -56,7 +56,7 @@ pub(crate) fn choose(ctx: &mut Ctx<'_>) -> Vec<Gossip> {
         let pfail = cluster
             .peers
             .others()
-            .filter(|(_, peer)| peer.is_pfail() && peer.is_introduced() && !peer.noaddr);
+            .filter(|(_, peer)| peer.is_pfail() && peer.is_handshake_done() && !peer.noaddr);
         chosen.extend(pfail.map(|(idx, _)| idx).take(failing));
     }
     let mut entries = Vec::with_capacity(chosen.len());
@@ -67,7 +67,7 @@ pub(crate) fn choose(ctx: &mut Ctx<'_>) -> Vec<Gossip> {
 /// Whether a peer is worth gossiping about: it is past the handshake, has an address, and has a
 /// link or slots.
 fn is_reachable(peer: &Peer) -> bool {
-    peer.is_introduced() && !peer.noaddr && (peer.link.id().is_some() || peer.slot_count > 0)
+    peer.is_handshake_done() && !peer.noaddr && (peer.link.id().is_some() || peer.slot_count > 0)
 }
 
 fn entry(peer: &Peer, now: Now) -> Gossip {
@@ -151,7 +151,7 @@ fn update_address(ctx: &mut Ctx<'_>, about: PeerIdx, entry: &Gossip) {
     let same = peer.endpoint.ip == entry.ip
         && peer.endpoint.port == entry.port
         && peer.endpoint.cport == entry.cport;
-    if peer.is_fine() || same || entry.ip.is_none() {
+    if peer.is_healthy() || same || entry.ip.is_none() {
         return;
     }
     if replicates_from_there {
@@ -166,7 +166,7 @@ fn update_address(ctx: &mut Ctx<'_>, about: PeerIdx, entry: &Gossip) {
     peer.noaddr = false;
     if let Some(link) = peer.link.id() {
         peer.link = crate::cluster::state::Outbound::None;
-        cluster.links.gone(link);
+        cluster.links.remove(link);
         ctx.out.push(Effect::Hangup { link, why: HangupReason::PeerGone });
     }
 }

@@ -26,7 +26,7 @@ use crate::{
 const PAUSE_IN_TIMEOUTS: u64 = 2;
 
 /// Starts a manual failover on this replica of `master`. The command has passed all checks.
-pub(crate) fn ask(ctx: &mut Ctx<'_>, master: PeerIdx, mode: ManualMode) {
+pub(crate) fn request(ctx: &mut Ctx<'_>, master: PeerIdx, mode: ManualMode) {
     reset(ctx);
     let state =
         if mode == ManualMode::Default { ManualState::AwaitingOffset } else { ManualState::Ready };

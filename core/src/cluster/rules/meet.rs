@@ -131,7 +131,7 @@ pub(crate) fn identify(
         peer.endpoint = Endpoint::default();
         peer.link = Outbound::None;
     }
-    ctx.cluster.links.gone(link);
+    ctx.cluster.links.remove(link);
     ctx.cluster.pending.write();
     ctx.out.push(Effect::Hangup { link, why: HangupReason::WrongNode });
     if fails {
@@ -234,7 +234,7 @@ fn set_address(ctx: &mut Ctx<'_>, idx: PeerIdx, new: &Endpoint) -> bool {
     peer.link = Outbound::None;
     let data = peer.endpoint.data();
     if let Some(link) = link {
-        ctx.cluster.links.gone(link);
+        ctx.cluster.links.remove(link);
         ctx.out.push(Effect::Hangup { link, why: HangupReason::PeerGone });
     }
     ctx.cluster.pending.write();

@@ -38,7 +38,7 @@ pub(crate) fn tick(ctx: &mut Ctx<'_>) {
     }
     let mut suspected = false;
     let manual = ctx.cluster.manual.is_some();
-    for idx in ctx.cluster.peers.other_places() {
+    for idx in ctx.cluster.peers.other_indices() {
         let is_quiet = ctx.cluster.peers.get(idx).is_none_or(|peer| has_just_answered(ctx, peer));
         if manual || !is_quiet {
             suspected |= check_peer(ctx, idx);
@@ -63,13 +63,13 @@ fn maintain_links(ctx: &mut Ctx<'_>) {
     let now = ctx.now.mono;
     let handshake_ms = ctx.node_timeout_ms().max(HANDSHAKE_MIN_MS);
     let mut pfail = 0;
-    for idx in ctx.cluster.peers.other_places() {
+    for idx in ctx.cluster.peers.other_indices() {
         let Some(peer) = ctx.cluster.peers.get(idx) else { continue };
         if peer.noaddr {
             continue;
         }
         pfail += usize::from(peer.is_pfail());
-        if !peer.is_introduced() {
+        if !peer.is_handshake_done() {
             let age_ms = now.ms_since(peer.created);
             if age_ms > handshake_ms {
                 let addr = peer.endpoint.bus();
@@ -106,7 +106,7 @@ fn ping_at_random(ctx: &mut Ctx<'_>) {
             continue;
         };
         let is_eligible = idx != PeerIdx::ME
-            && peer.is_introduced()
+            && peer.is_handshake_done()
             && peer.link.up().is_some()
             && peer.ping_sent.is_none();
         if is_eligible && oldest.is_none_or(|(_, pong)| peer.pong_received < pong) {
@@ -133,7 +133,7 @@ fn check_peer(ctx: &mut Ctx<'_>, at: PeerIdx) -> bool {
     let now = ctx.now.mono;
     let half_ms = ctx.node_timeout_ms() / 2;
     let Some(peer) = ctx.cluster.peers.get(at) else { return false };
-    if peer.noaddr || !peer.is_introduced() {
+    if peer.noaddr || !peer.is_handshake_done() {
         return false;
     }
     close_silent_link(ctx, at);
@@ -178,7 +178,7 @@ fn close_silent_link(ctx: &mut Ctx<'_>, idx: PeerIdx) {
         && silence.data_ms > half_ms
     {
         peer.link = Outbound::None;
-        cluster.links.gone(link);
+        cluster.links.remove(link);
         ctx.out.push(Effect::Hangup { link, why: HangupReason::Silent });
     }
 }
@@ -205,7 +205,7 @@ pub(crate) fn on_link_up(ctx: &mut Ctx<'_>, idx: PeerIdx) {
 }
 
 /// Handles a failed or broken outbound link. A refused connection counts as an unanswered ping.
-pub(crate) fn unlinked(ctx: &mut Ctx<'_>, idx: PeerIdx, refused: bool) {
+pub(crate) fn on_link_down(ctx: &mut Ctx<'_>, idx: PeerIdx, refused: bool) {
     let now = ctx.now.mono;
     if let Some(peer) = ctx.cluster.peers.get_mut(idx) {
         peer.link = Outbound::None;

@@ -45,7 +45,7 @@ pub(crate) fn take_over(ctx: &mut Ctx<'_>, master: PeerIdx) {
         None => return,
     };
     if ctx.host.config().like.unsubscribes_on_role_change() {
-        cluster.lost.extend(&slots);
+        cluster.lost_slots.extend(&slots);
     }
     cluster.set_as_master(PeerIdx::ME);
     for slot in slots {

@@ -80,7 +80,7 @@ fn is_migration_possible(cluster: &ClusterState) -> bool {
     let working = count_working_replicas(cluster);
     let (mut orphans, mut most, mut my_count) = (0, 0, 0);
     for (idx, peer) in cluster.peers.others() {
-        if !peer.is_master() || peer.is_failed() || peer.noaddr || !peer.is_introduced() {
+        if !peer.is_master() || peer.is_failed() || peer.noaddr || !peer.is_handshake_done() {
             continue;
         }
         let count = working[usize::from(idx.0)];
@@ -98,7 +98,7 @@ fn update_orphans(ctx: &mut Ctx<'_>) {
     let now = ctx.now.mono;
     let cluster = &mut *ctx.cluster;
     let working = count_working_replicas(cluster);
-    for idx in cluster.peers.other_places() {
+    for idx in cluster.peers.other_indices() {
         if let Some(peer) = cluster.peers.get_mut(idx) {
             let orphan = is_orphan(peer, working[usize::from(idx.0)]);
             peer.orphan_since = orphan.then(|| peer.orphan_since.unwrap_or(now));
@@ -126,7 +126,7 @@ pub(crate) fn judge(
         .filter(|(_, peer)| peer.master().is_some_and(|master| replica_count(master) == most))
         .map(|(_, peer)| peer.id)
         .min()?;
-    let healthy = cluster.replicas_of(my_master).filter(|(_, peer)| peer.is_fine()).count();
+    let healthy = cluster.replicas_of(my_master).filter(|(_, peer)| peer.is_healthy()).count();
     let mut verdict = MigrationVerdict {
         to: target.id,
         working: u32::try_from(healthy).unwrap_or(u32::MAX),

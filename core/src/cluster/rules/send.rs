@@ -45,7 +45,7 @@ fn header<'a>(
         pport: 0,
         cport,
         current_epoch: cluster.current_epoch,
-        config_epoch: cluster.shown_epoch(me),
+        config_epoch: cluster.advertised_epoch(me),
         offset,
         slots: slots.as_bytes(),
         master: master.map(|peer| peer.id),
@@ -92,9 +92,9 @@ fn send(ctx: &mut Ctx<'_>, link: LinkId, frame: Frame, kind: Kind) {
 /// Sends to every peer that is past the handshake and whose outbound link is up.
 fn broadcast(ctx: &mut Ctx<'_>, body: &BodyOut<'_>, kind: Kind) {
     let frame = frame(ctx, body);
-    for idx in ctx.cluster.peers.other_places() {
+    for idx in ctx.cluster.peers.other_indices() {
         let Some(peer) = ctx.cluster.peers.get(idx) else { continue };
-        if let Some(link) = peer.link.up().filter(|_| peer.is_introduced()) {
+        if let Some(link) = peer.link.up().filter(|_| peer.is_handshake_done()) {
             send(ctx, link, Arc::clone(&frame), kind);
         }
     }
@@ -143,7 +143,7 @@ pub(crate) fn ping_on(ctx: &mut Ctx<'_>, link: LinkId) {
 
 /// Announces this node's configuration to all peers.
 pub(crate) fn pong_to_all(ctx: &mut Ctx<'_>) {
-    for idx in ctx.cluster.peers.other_places() {
+    for idx in ctx.cluster.peers.other_indices() {
         pong_to(ctx, idx);
     }
 }
@@ -151,7 +151,7 @@ pub(crate) fn pong_to_all(ctx: &mut Ctx<'_>) {
 /// Announces a promotion, to the replaced master last. Once that master announces its new role,
 /// nodes that have not yet received the claim see no owner for the slots and reject clients.
 pub(crate) fn announce_promotion(ctx: &mut Ctx<'_>, replaced: PeerIdx) {
-    for idx in ctx.cluster.peers.other_places() {
+    for idx in ctx.cluster.peers.other_indices() {
         if idx != replaced {
             pong_to(ctx, idx);
         }
@@ -162,7 +162,7 @@ pub(crate) fn announce_promotion(ctx: &mut Ctx<'_>, replaced: PeerIdx) {
 /// Sends this replica's offset to the other replicas of its master, before an election.
 pub(crate) fn pong_to_siblings(ctx: &mut Ctx<'_>) {
     let master = ctx.cluster.my_master();
-    for idx in ctx.cluster.peers.other_places() {
+    for idx in ctx.cluster.peers.other_indices() {
         let sibling = ctx.cluster.peers.get(idx).and_then(Peer::master);
         if sibling.is_some() && sibling == master {
             pong_to(ctx, idx);
@@ -172,7 +172,7 @@ pub(crate) fn pong_to_siblings(ctx: &mut Ctx<'_>) {
 
 fn pong_to(ctx: &mut Ctx<'_>, idx: PeerIdx) {
     let Some(peer) = ctx.cluster.peers.get(idx) else { return };
-    if let Some(link) = peer.link.up().filter(|_| peer.is_introduced()) {
+    if let Some(link) = peer.link.up().filter(|_| peer.is_handshake_done()) {
         pong(ctx, link);
     }
 }
@@ -197,7 +197,7 @@ pub(crate) fn publish(ctx: &mut Ctx<'_>, channel: &[u8], message: &[u8]) {
 pub(crate) fn publish_to_shard(ctx: &mut Ctx<'_>, channel: &[u8], message: &[u8]) {
     let master = ctx.cluster.my_shard_master();
     let frame = frame(ctx, &BodyOut::PublishShard { channel, message });
-    for idx in ctx.cluster.peers.other_places() {
+    for idx in ctx.cluster.peers.other_indices() {
         let Some(peer) = ctx.cluster.peers.get(idx) else { continue };
         let is_in_shard = idx == master || peer.master() == Some(master);
         if let Some(link) = peer.link.up().filter(|_| is_in_shard) {

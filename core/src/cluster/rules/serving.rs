@@ -34,7 +34,7 @@ pub(crate) fn judge(cluster: &ClusterState, full_coverage: bool) -> ServingVerdi
             failed += slots;
         }
         if peer.is_voter() {
-            reachable += u32::from(idx == PeerIdx::ME || peer.is_fine());
+            reachable += u32::from(idx == PeerIdx::ME || peer.is_healthy());
         }
     }
     let uncovered = u32::from(SLOTS).saturating_sub(covered);

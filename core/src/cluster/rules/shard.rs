@@ -61,7 +61,7 @@ pub(crate) fn on_extensions(
 fn on_forgotten(ctx: &mut Ctx<'_>, about: NodeId, seconds: u64) {
     let Some(idx) = ctx.cluster.peers.find(about) else { return };
     let is_needed = idx == PeerIdx::ME || ctx.cluster.my_master() == Some(idx);
-    if !is_needed && ctx.cluster.peers.get(idx).is_some_and(Peer::is_introduced) {
+    if !is_needed && ctx.cluster.peers.get(idx).is_some_and(Peer::is_handshake_done) {
         forget::forget_for(ctx, idx, seconds.saturating_mul(1000).min(forget::BAN_MS));
     }
 }

@@ -27,7 +27,7 @@ use crate::{
 };
 
 /// On the source: offers the slots to the target.
-pub(crate) fn make(ctx: &mut Ctx<'_>, to: NodeId, slots: &Arc<SlotSet>) {
+pub(crate) fn offer(ctx: &mut Ctx<'_>, to: NodeId, slots: &Arc<SlotSet>) {
     let epoch = ctx.cluster.me().config_epoch;
     let offer = SlotHandoff { to, slots: Arc::clone(slots), epoch, is_claimed: false };
     ctx.cluster.owners.offers.push(offer);
@@ -48,7 +48,7 @@ pub(crate) fn end(ctx: &mut Ctx<'_>, slots: &Arc<SlotSet>) {
 
 /// On the source: keeps the slots under a higher epoch. A dead target may have a claim on disk,
 /// which is at most one epoch ahead.
-pub(crate) fn outbid(ctx: &mut Ctx<'_>) {
+pub(crate) fn reclaim_with_higher_epoch(ctx: &mut Ctx<'_>) {
     if ctx.host.config().broken.enforces(DisabledGuard::NoMoveOutbid) {
         ctx.cluster.current_epoch = ctx.cluster.max_epoch().next();
         epoch::bump_without_consensus(ctx);
@@ -57,7 +57,7 @@ pub(crate) fn outbid(ctx: &mut Ctx<'_>) {
 }
 
 /// On the target: adopts the source's epoch, which may not have arrived on the bus yet.
-pub(crate) fn hear_epoch(ctx: &mut Ctx<'_>, source: NodeId, config: Epoch) {
+pub(crate) fn adopt_source_epoch(ctx: &mut Ctx<'_>, source: NodeId, config: Epoch) {
     if let Some(idx) = ctx.cluster.peers.find(source)
         && ctx.host.config().broken.enforces(DisabledGuard::NoMoveEpoch)
     {

@@ -59,7 +59,7 @@ pub enum Refused {
 }
 
 /// Executes the subcommand. `has_keys` is whether the host stores keys in the slot.
-pub(crate) fn obey(
+pub(crate) fn apply(
     ctx: &mut Ctx<'_>,
     slot: Slot,
     order: SlotOrder,
@@ -92,7 +92,7 @@ pub(crate) fn obey(
 
 fn find_master(cluster: &ClusterState, id: NodeId) -> Result<PeerIdx, Refused> {
     let is = |idx: &PeerIdx, test: fn(&Peer) -> bool| cluster.peers.get(*idx).is_some_and(test);
-    let idx = cluster.peers.find(id).filter(|idx| is(idx, Peer::is_introduced));
+    let idx = cluster.peers.find(id).filter(|idx| is(idx, Peer::is_handshake_done));
     Some(idx.ok_or(Refused::Unknown)?)
         .filter(|idx| is(idx, Peer::is_master))
         .ok_or(Refused::NoMaster)

@@ -41,7 +41,7 @@ fn open_election() -> Attempt {
 /// Node 0 is this one. Masters 0, 1, 2 own a third each with config epochs 1, 2, 3; 3, 4, 5 are
 /// their replicas; 6 is a master without slots.
 fn cluster() -> ClusterState {
-    let mut cluster = ClusterState::alone(id(0), Instant::ZERO);
+    let mut cluster = ClusterState::new(id(0), Instant::ZERO);
     for n in 1..7 {
         cluster.peers.add(Peer::new(id(n), Instant::ZERO)).unwrap();
     }

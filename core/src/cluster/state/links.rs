@@ -103,7 +103,7 @@ impl Links {
     }
 
     /// Removes a link. Returns its peer if it was outbound.
-    pub(crate) fn gone(&mut self, link: LinkId) -> Option<PeerIdx> {
+    pub(crate) fn remove(&mut self, link: LinkId) -> Option<PeerIdx> {
         self.inbound.remove(&link);
         self.outbound.remove(&link)
     }

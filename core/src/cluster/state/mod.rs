@@ -57,7 +57,7 @@ pub(crate) struct ClusterState {
     /// Nodes that were forgotten, and until when gossip may not bring them back.
     pub banned: BTreeMap<NodeId, Instant>,
     /// Messages of this kind are ignored (`DEBUG DROP-CLUSTER-PACKET-FILTER`).
-    pub deaf_to: Option<Kind>,
+    pub drop_filter: Option<Kind>,
     /// Messages sent and received by kind, for CLUSTER INFO.
     pub traffic: Traffic,
     /// Ticks of the cron so far.
@@ -70,7 +70,7 @@ pub(crate) struct ClusterState {
     pub pending: Pending,
     /// Slots that left this node's shard in this turn, in newer versions also those of a shard in which its role
     /// changed: clients that use them are notified.
-    pub lost: Vec<Slot>,
+    pub lost_slots: Vec<Slot>,
 }
 
 /// Whether this node serves clients.
@@ -127,7 +127,7 @@ pub const fn majority(voters: usize) -> usize {
 
 impl ClusterState {
     /// A node that knows only itself.
-    pub(crate) fn alone(id: NodeId, now: Instant) -> Self {
+    pub(crate) fn new(id: NodeId, now: Instant) -> Self {
         Self {
             peers: PeerTable::new(Peer::new(id, now)),
             owners: Ownership::default(),
@@ -150,13 +150,13 @@ impl ClusterState {
             migration_wait: None,
             links: Links::default(),
             banned: BTreeMap::new(),
-            deaf_to: None,
+            drop_filter: None,
             traffic: Traffic::default(),
             ticks: 0,
             next_tick: now,
             pfail_count: 0,
             pending: Pending::default(),
-            lost: Vec::new(),
+            lost_slots: Vec::new(),
         }
     }
 
@@ -231,7 +231,7 @@ impl ClusterState {
     }
 
     /// The config epoch that reports show for a peer: a replica's is its master's.
-    pub(crate) fn shown_epoch(&self, peer: &Peer) -> Epoch {
+    pub(crate) fn advertised_epoch(&self, peer: &Peer) -> Epoch {
         match peer.master().and_then(|idx| self.peers.get(idx)) {
             Some(master) => master.config_epoch,
             None => peer.config_epoch,
@@ -276,7 +276,7 @@ impl ClusterState {
         let owner = self.owners.owner(slot)?;
         self.owners.set(slot, None);
         if owner == self.my_shard_master() {
-            self.lost.push(slot);
+            self.lost_slots.push(slot);
         }
         if owner == PeerIdx::ME {
             self.owners.migrating.remove(&slot);

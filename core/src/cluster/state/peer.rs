@@ -207,7 +207,7 @@ impl Peer {
     }
 
     /// Neither PFAIL nor FAIL.
-    pub(crate) const fn is_fine(&self) -> bool {
+    pub(crate) const fn is_healthy(&self) -> bool {
         matches!(self.condition, Condition::Ok)
     }
 
@@ -229,7 +229,7 @@ impl Peer {
 
     /// Whether the handshake is complete, so that the peer takes part in gossip, broadcasts and
     /// pings.
-    pub(crate) const fn is_introduced(&self) -> bool {
+    pub(crate) const fn is_handshake_done(&self) -> bool {
         self.handshake.is_none()
     }
 }

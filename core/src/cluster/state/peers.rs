@@ -100,7 +100,7 @@ impl PeerTable {
     }
 
     /// All indices except this node's, for iterating while changing the table. Some may be vacant.
-    pub(crate) fn other_places(&self) -> impl Iterator<Item = PeerIdx> + use<> {
+    pub(crate) fn other_indices(&self) -> impl Iterator<Item = PeerIdx> + use<> {
         let end = u16::try_from(self.entries.len()).unwrap_or(u16::MAX);
         (1..end).map(PeerIdx)
     }

@@ -202,7 +202,7 @@ pub(super) fn config(ctx: &mut Ctx<'_>, action: &[u8], args: &[&[u8]], reply: &m
         ("sentinel-user", _) => settings.user = value,
         ("sentinel-pass", _) => settings.password = value,
         ("resolve-hostnames", _) if let Some(yes) = parse_yes_no(&value) => {
-            settings.resolve_hostnames = yes
+            settings.resolve_hostnames = yes;
         }
         ("announce-hostnames", _) if let Some(yes) = parse_yes_no(&value) => {
             settings.announce_hostnames = yes;

@@ -73,7 +73,7 @@ pub(crate) fn start(
             return Err(MigrationError::AlreadyMigrating(slot));
         } else if requests.iter().any(|(others, _)| !others.both(&slots).is_empty()) {
             return Err(MigrationError::OverlappingJobs);
-        } else if ctx.state.jobs.open.len() + requests.len() >= JOBS_MAX {
+        } else if ctx.state.jobs.active.len() + requests.len() >= JOBS_MAX {
             return Err(MigrationError::TooManyExports);
         }
         requests.push((slots, to));
@@ -88,7 +88,7 @@ pub(crate) fn start(
             )
         });
         dial(ctx, cluster, &mut job);
-        ctx.state.jobs.open.push(job);
+        ctx.state.jobs.active.push(job);
     }
     Ok(())
 }
@@ -172,7 +172,7 @@ pub(super) fn end(
 
 /// Calls `f` on the job that owns `link`. Returns `false` if there is none.
 fn with_job(ctx: &mut Ctx<'_>, link: LinkId, f: &mut dyn FnMut(&mut Ctx<'_>, &mut Job)) -> bool {
-    let has_job = ctx.state.jobs.open.iter().any(|job| job.export.link == Some(link));
+    let has_job = ctx.state.jobs.active.iter().any(|job| job.export.link == Some(link));
     if has_job {
         for_each_job(ctx, &mut |ctx, job| {
             if job.export.link == Some(link) {
@@ -184,7 +184,7 @@ fn with_job(ctx: &mut Ctx<'_>, link: LinkId, f: &mut dyn FnMut(&mut Ctx<'_>, &mu
 }
 
 /// Starts the handshake on a new connection. Returns `false` if no job owns `link`.
-pub(crate) fn up(ctx: &mut Ctx<'_>, cluster: &ClusterState, link: LinkId) -> bool {
+pub(crate) fn on_link_up(ctx: &mut Ctx<'_>, cluster: &ClusterState, link: LinkId) -> bool {
     with_job(ctx, link, &mut |ctx, job| {
         let (user, password) = (&ctx.state.config.masteruser, &ctx.state.config.masterauth);
         job.export.pending_replies = 1;
@@ -210,7 +210,7 @@ pub(crate) fn up(ctx: &mut Ctx<'_>, cluster: &ClusterState, link: LinkId) -> boo
 }
 
 /// Handles a closed connection. Returns `false` if no job owns `link`.
-pub(crate) fn down(
+pub(crate) fn on_link_down(
     ctx: &mut Ctx<'_>,
     cluster: &mut ClusterState,
     link: LinkId,
@@ -228,7 +228,7 @@ pub(crate) fn down(
 }
 
 /// Handles bytes from the target. Returns `false` if no job owns `link`.
-pub(crate) fn bytes(
+pub(crate) fn on_data(
     ctx: &mut Ctx<'_>,
     cluster: &mut ClusterState,
     link: LinkId,
@@ -319,7 +319,7 @@ fn grant(
     };
     job.until = job.until.max(ctx.now.mono.plus_ms(AFTER_GRANT_MS));
     job.had_slots = find_peer(cluster, job.peer).is_some_and(|target| target.slot_count > 0);
-    slot_handoff::make(&mut ctx.with(cluster), to, &job.slots);
+    slot_handoff::offer(&mut ctx.with(cluster), to, &job.slots);
     // Valkey ignores unknown capabilities.
     send_syncslots(ctx, job, &format!("CAPA EPOCH {}", cluster.me().config_epoch));
     send_syncslots(ctx, job, "FAILOVER-GRANTED");
@@ -328,8 +328,8 @@ fn grant(
 }
 
 /// Records the size of a link's send buffer. Returns whether a job can now make progress.
-pub(crate) fn note_unsent(state: &mut ServerState, link: LinkId, unsent: u64) -> bool {
-    let job = state.jobs.open.iter_mut().find(|job| job.export.link == Some(link));
+pub(crate) fn set_unsent(state: &mut ServerState, link: LinkId, unsent: u64) -> bool {
+    let job = state.jobs.active.iter_mut().find(|job| job.export.link == Some(link));
     let Some(job) = job else { return false };
     (job.export.unsent, job.export.next_chunk_at) = (unsent, Instant::ZERO);
     job.stage == Stage::Snapshotting && unsent <= UNSENT_MAX
@@ -345,7 +345,7 @@ pub(super) fn forward_writes(ctx: &mut Ctx<'_>) {
         let is_streaming =
             |job: &&mut Job| (Stage::Snapshotting..=Stage::Paused).contains(&job.stage);
         if let Some(job) =
-            jobs.open.iter_mut().filter(is_streaming).find(|job| job.slots.contains(slot))
+            jobs.active.iter_mut().filter(is_streaming).find(|job| job.slots.contains(slot))
         {
             wire::encode(&args, &mut job.export.backlog);
         }

@@ -96,13 +96,13 @@ pub(super) fn step(ctx: &mut Ctx<'_>, cluster: &mut ClusterState, job: &mut Job)
     let is_gone = find_peer(cluster, job.peer).is_none_or(|target| {
         // Behind a proxy a dead process does not refuse connections: they end at once.
         let is_dead =
-            timeout.hangups >= HANGUPS_MAX && (!target.is_fine() || target.link.up().is_none());
+            timeout.hangups >= HANGUPS_MAX && (!target.is_healthy() || target.link.up().is_none());
         timeout.is_gone || is_dead || job.had_slots && target.slot_count == 0
     });
     let has_majority = cluster.serving.last.reachable >= cluster.serving.last.needed;
     if is_gone && is_late && has_majority && now.ms_since(timeout.since) >= PROPAGATION_MS {
         end(ctx, cluster, job, Stage::Failed, "The target is gone, and did not announce the slots");
-        slot_handoff::outbid(&mut ctx.with(cluster));
+        slot_handoff::reclaim_with_higher_epoch(&mut ctx.with(cluster));
     } else if now >= job.next_send {
         probe(ctx, cluster, job);
     }

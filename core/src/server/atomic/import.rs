@@ -53,14 +53,14 @@ pub(crate) fn establish(
         return Err(MigrationError::SourceIsSelf);
     } else if slot_ranges::owner(cluster, &slots)? != from {
         return Err(MigrationError::OwnerMismatch);
-    } else if jobs.open.iter().any(|job| job.name == name || !job.slots.both(&slots).is_empty()) {
+    } else if jobs.active.iter().any(|job| job.name == name || !job.slots.both(&slots).is_empty()) {
         return Err(MigrationError::AlreadyImporting);
     } else if !cluster.owners.importing.is_empty() || !cluster.owners.migrating.is_empty() {
         return Err(MigrationError::OpenSlotOnTarget);
     } else if jobs.has_active(true) && ctx.state.config.broken.enforces(DisabledGuard::NoMoveOneWay)
     {
         return Err(MigrationError::ExportInProgress);
-    } else if jobs.open.len() >= JOBS_MAX {
+    } else if jobs.active.len() >= JOBS_MAX {
         return Err(MigrationError::TooManyImports);
     }
     // Delete stray keys in these slots, which would mix with the imported ones.
@@ -77,7 +77,7 @@ pub(crate) fn establish(
 
 fn begin(ctx: &mut Ctx<'_>, job: Job) {
     ctx.out.log(Level::Notice, || format!("New slot import job created: {}.", job.description()));
-    ctx.state.jobs.open.push(job);
+    ctx.state.jobs.active.push(job);
 }
 
 /// Handles a request from a migration source. Returns `None` for any other client.
@@ -88,7 +88,7 @@ pub(crate) fn on_request(
     args: Args<'_>,
     reply: &mut ReplyBuf,
 ) -> Option<Outcome> {
-    let at = ctx.state.jobs.open.iter().position(|job| job.client == Some(client))?;
+    let at = ctx.state.jobs.active.iter().position(|job| job.client == Some(client))?;
     if let Some(session) = ctx.state.sessions.get_mut(&client) {
         session.last_interaction = ctx.now.mono;
     }
@@ -96,7 +96,7 @@ pub(crate) fn on_request(
         ctx.state.pauses.postpone(client);
         return Some(Outcome::Postponed);
     }
-    let mut job = ctx.state.jobs.open.remove(at);
+    let mut job = ctx.state.jobs.active.remove(at);
     job.last_interaction = ctx.now;
     let mut rest = args;
     let result = if slot_ranges::take_keyword(&mut rest, "CLUSTER")
@@ -125,7 +125,7 @@ fn apply_write(
     job: &Job,
     args: Args<'_>,
 ) -> Result<(), MigrationError> {
-    let spec = command::known(args)?;
+    let spec = command::resolve(args)?;
     match (spec.name, args) {
         // The keys stay hidden until the import ends, so transactions need not be atomic.
         ("ping" | "multi" | "exec" | "spublish", _) | ("select", [_, b"0"]) => return Ok(()),
@@ -163,7 +163,7 @@ fn on_syncslots(
             if let ([_, b"EPOCH", number], Some(source)) = (args, job.peer)
                 && let Some(epoch) = parse_i64(number).and_then(|n| u64::try_from(n).ok())
             {
-                slot_handoff::hear_epoch(&mut ctx.with(cluster), source, Epoch(epoch));
+                slot_handoff::adopt_source_epoch(&mut ctx.with(cluster), source, Epoch(epoch));
             }
         }
         (b"ACK" | b"CAPA", _) => {}
@@ -235,7 +235,7 @@ fn finish_inherited(ctx: &mut Ctx<'_>, cluster: &ClusterState, job: &mut Job) {
 }
 
 /// Resolves the imports found in the files that were just loaded.
-pub(crate) fn loaded(ctx: &mut Ctx<'_>, cluster: &ClusterState) {
+pub(crate) fn on_loaded(ctx: &mut Ctx<'_>, cluster: &ClusterState) {
     if ctx.state.jobs.has_active(false) {
         for_each_job(ctx, &mut |ctx, job| {
             if job.stage == Stage::AtMaster {
@@ -282,7 +282,7 @@ fn send_syncslots(ctx: &mut Ctx<'_>, job: &Job, subcommand: &str) {
 /// Replays ESTABLISH from the master or the AOF.
 pub(crate) fn replay_establish(ctx: &mut Ctx<'_>, args: Args<'_>) -> Result<(), MigrationError> {
     let slot_ranges::Establish { name, slots, .. } = slot_ranges::parse_establish(args)?;
-    let active = &mut ctx.state.jobs.open;
+    let active = &mut ctx.state.jobs.active;
     // An import whose FINISH never arrived must not hide the keys of a later one forever.
     active.retain(|job| job.stage != Stage::AtMaster || job.slots.both(&slots).is_empty());
     if active.iter().all(|job| job.name != name) {
@@ -292,8 +292,8 @@ pub(crate) fn replay_establish(ctx: &mut Ctx<'_>, args: Args<'_>) -> Result<(), 
 }
 
 /// Replaces the replicated imports with those listed in a snapshot.
-pub(crate) fn told_by_snapshot(ctx: &mut Ctx<'_>, records: &[Vec<u8>]) {
-    ctx.state.jobs.open.retain(|job| job.stage != Stage::AtMaster);
+pub(crate) fn restore_from_snapshot(ctx: &mut Ctx<'_>, records: &[Vec<u8>]) {
+    ctx.state.jobs.active.retain(|job| job.stage != Stage::AtMaster);
     for record in records {
         let args: Vec<&[u8]> = record.split(|byte| *byte == b' ').collect();
         // A malformed record is ignored, like any other malformed auxiliary field.

@@ -49,7 +49,7 @@ pub(crate) fn settle(ctx: &mut Ctx<'_>, cluster: &mut ClusterState) {
     let jobs = &mut ctx.state.jobs;
     jobs.garbage = None;
     let is_idle =
-        jobs.due.take().is_none() && jobs.open.is_empty() && jobs.deleted_slots.is_empty();
+        jobs.due.take().is_none() && jobs.active.is_empty() && jobs.deleted_slots.is_empty();
     if is_idle || ctx.state.persist.loading.is_some() {
         return;
     }
@@ -63,7 +63,7 @@ pub(crate) fn settle(ctx: &mut Ctx<'_>, cluster: &mut ClusterState) {
     });
     ctx.state.jobs.was_flushed = false;
     // The pause has no deadline, so that no write slips in before the jobs are checked again.
-    if ctx.state.jobs.open.iter().any(|job| job.pauses(ctx.now.mono)) {
+    if ctx.state.jobs.active.iter().any(|job| job.pauses_writes(ctx.now.mono)) {
         ctx.state.pauses.pause(Purpose::SlotMigration, Scope::Writes, Instant::NEVER);
     } else {
         ctx.state.pauses.unpause(Purpose::SlotMigration);
@@ -74,8 +74,8 @@ pub(crate) fn settle(ctx: &mut Ctx<'_>, cluster: &mut ClusterState) {
 /// Calls `f` on each active job.
 fn for_each_job(ctx: &mut Ctx<'_>, f: &mut dyn FnMut(&mut Ctx<'_>, &mut Job)) {
     let mut index = 0;
-    while index < ctx.state.jobs.open.len() {
-        let mut job = ctx.state.jobs.open.remove(index);
+    while index < ctx.state.jobs.active.len() {
+        let mut job = ctx.state.jobs.active.remove(index);
         f(ctx, &mut job);
         let is_active = !job.stage.is_end();
         ctx.state.jobs.put_back(index, job);

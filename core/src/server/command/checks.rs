@@ -72,7 +72,7 @@ pub(super) fn check(
     let uses_keyspace = command.has_flag(flag::WRITE)
         || command.has_flag(flag::READONLY) && !command.keys.is_empty();
     if (uses_keyspace || command.is_script())
-        && (caller.is_replica || ctx.state.record.monitors.contains(&caller.client))
+        && (caller.is_replica || ctx.state.command_stats.monitors.contains(&caller.client))
     {
         reply.error("ERR Replica can't interact with the keyspace");
         return Err(Rejection::Local);

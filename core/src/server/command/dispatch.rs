@@ -42,7 +42,7 @@ pub(crate) fn execute(
 }
 
 /// Rejects a command that `rename-command` has removed as unknown.
-pub(crate) fn refuse_gone(
+pub(crate) fn reject_renamed(
     ctx: &mut Ctx<'_>,
     cluster: &mut ClusterState,
     client: ClientId,
@@ -61,7 +61,7 @@ fn dispatch(
     reply: &mut ReplyBuf,
 ) -> Outcome {
     ctx.state.stats.commands += 1;
-    ctx.state.record.last = None;
+    ctx.state.command_stats.last = None;
     let reply_start = reply.len();
     let found = found.map(|command| exec::scripts::with_script_flags(ctx.state, command, args));
     let caller = caller(ctx, client, found.ok());
@@ -220,7 +220,7 @@ fn run(
         reply.raw(&core::mem::take(&mut ctx.state.tracking.deferred));
     }
     // The driver's timing refers to this command, not to the blocked clients just served.
-    ctx.state.record.last = index;
+    ctx.state.command_stats.last = index;
     outcome
 }
 
@@ -399,7 +399,7 @@ pub(crate) enum ApplyError {
 }
 
 /// Looks up a command from a stream or the AOF and checks its arity.
-pub(crate) fn known(args: Args<'_>) -> Result<&'static Command, ApplyError> {
+pub(crate) fn resolve(args: Args<'_>) -> Result<&'static Command, ApplyError> {
     let mut reply = ReplyBuf::new();
     match table::lookup(args) {
         Ok(command) if command.accepts_arity(args.len()) => return Ok(command),

@@ -30,12 +30,12 @@ mod subrows;
 mod table;
 mod value_rows;
 
-pub(crate) use dispatch::{ApplyError, apply, execute, known, refuse_gone};
+pub(crate) use dispatch::{ApplyError, apply, execute, reject_renamed, resolve};
 pub(crate) use exec::{
-    blocking::{end_waits, send_away},
+    blocking::{expire_blocked_clients, redirect_blocked_clients},
     info::is_over_maxmemory,
 };
-pub(crate) use statistics::{record_applied, took};
+pub(crate) use statistics::{record_applied, record_duration};
 pub(crate) use table::Command;
 
 /// Replies that the command is unknown.

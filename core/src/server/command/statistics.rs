@@ -34,7 +34,7 @@ pub(super) fn record_call(
     let name = (command.container, command.name);
     let is_counted = core::mem::take(&mut ctx.state.scripts.is_error_counted);
     let failed = if is_counted { reply.starts_with(b"-") } else { count_error(ctx.state, reply) };
-    let stats = &mut ctx.state.record;
+    let stats = &mut ctx.state.command_stats;
     let entry = stats.commands.entry(name);
     let index = entry.index();
     let counts = entry.or_default();
@@ -48,7 +48,7 @@ pub(super) fn record_call(
 
 /// Records a command from the master's stream.
 pub(crate) fn record_applied(state: &mut ServerState, command: &'static Command, failed: bool) {
-    let counts = state.record.commands.entry((command.container, command.name)).or_default();
+    let counts = state.command_stats.commands.entry((command.container, command.name)).or_default();
     counts.calls += 1;
     counts.failed += u64::from(failed);
 }
@@ -62,17 +62,17 @@ pub(super) fn record_unblocked(
     reply: &[u8],
 ) {
     if let Some(index) = record_call(ctx, client, command, args, reply) {
-        took(ctx.state, ctx.now, client, index, args, 0);
+        record_duration(ctx.state, ctx.now, client, index, args, 0);
     }
 }
 
 /// Records a command that was rejected before it ran.
 pub(super) fn record_rejected(ctx: &mut Ctx<'_>, command: Option<&'static Command>, reply: &[u8]) {
     count_error(ctx.state, reply);
-    ctx.state.record.last = None;
+    ctx.state.command_stats.last = None;
     if let Some(command) = command {
         let name = (command.container, command.name);
-        ctx.state.record.commands.entry(name).or_default().rejected += 1;
+        ctx.state.command_stats.commands.entry(name).or_default().rejected += 1;
     }
 }
 
@@ -83,12 +83,12 @@ pub(super) fn count_error(state: &mut ServerState, reply: &[u8]) -> bool {
     };
     let code = text.split(u8::is_ascii_whitespace).next().unwrap_or_default();
     let code = core::str::from_utf8(code.get(..CODE_MAX).unwrap_or(code)).unwrap_or("ERR");
-    state.record.count_error(code);
+    state.command_stats.count_error(code);
     true
 }
 
 /// Records how long a command took.
-pub(crate) fn took(
+pub(crate) fn record_duration(
     state: &mut ServerState,
     now: Now,
     client: ClientId,
@@ -97,7 +97,9 @@ pub(crate) fn took(
     us: u64,
 ) {
     let tracks = state.config.latency_tracking;
-    let Some((&(_, name), counts)) = state.record.commands.get_index_mut(index) else { return };
+    let Some((&(_, name), counts)) = state.command_stats.commands.get_index_mut(index) else {
+        return;
+    };
     if tracks {
         counts.record_duration(us);
     } else {
@@ -107,7 +109,7 @@ pub(crate) fn took(
     if limit_ms > 0 && ms >= limit_ms {
         let row = super::table::lookup(args);
         let is_fast = row.is_ok_and(|command| command.has_flag(flag::FAST));
-        state.record.record_spike(
+        state.command_stats.record_spike(
             if is_fast { "fast-command" } else { "command" },
             now.wall.secs(),
             ms,
@@ -140,18 +142,18 @@ fn push_slowlog(state: &mut ServerState, now: Now, client: ClientId, args: Args<
     let session = state.sessions.get(&client);
     let remote = session.and_then(|session| session.remote);
     let slow = SlowlogEntry {
-        id: state.record.slowlog_total,
+        id: state.command_stats.slowlog_total,
         at: now.wall,
         us,
         args: argv,
         remote: remote.map_or_else(String::new, |addr| alloc::format!("{addr}")),
         name: session.map_or_else(String::new, |session| session.name.clone()),
     };
-    state.record.slowlog_total += 1;
-    state.record.slowlog.push_back(slow);
+    state.command_stats.slowlog_total += 1;
+    state.command_stats.slowlog.push_back(slow);
     let max = usize::try_from(state.config.slowlog_max_len).unwrap_or(usize::MAX);
-    while state.record.slowlog.len() > max {
-        state.record.slowlog.pop_front();
+    while state.command_stats.slowlog.len() > max {
+        state.command_stats.slowlog.pop_front();
     }
 }
 
@@ -187,7 +189,7 @@ fn redact<'a>(args: Args<'a>) -> impl Iterator<Item = &'a [u8]> {
 
 /// Shows a command to clients in MONITOR mode.
 pub(super) fn feed_monitors(ctx: &mut Ctx<'_>, client: ClientId, args: Args<'_>) {
-    if ctx.state.record.monitors.is_empty() {
+    if ctx.state.command_stats.monitors.is_empty() {
         return;
     }
     let remote = ctx.state.sessions.get(&client).and_then(|session| session.remote);
@@ -205,7 +207,7 @@ pub(super) fn feed_monitors(ctx: &mut Ctx<'_>, client: ClientId, args: Args<'_>)
     }
     line.push_str("\r\n");
     let bytes: Arc<[u8]> = Arc::from(line.as_bytes());
-    for client in &ctx.state.record.monitors {
+    for client in &ctx.state.command_stats.monitors {
         ctx.out.push(Effect::Push { client: *client, bytes: Arc::clone(&bytes) });
     }
 }

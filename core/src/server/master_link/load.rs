@@ -69,22 +69,22 @@ fn replace_dataset(ctx: &mut Ctx<'_>, staged: Staging, history: Option<(ReplId, 
     for line in ["Flushing old data", "Loading DB in memory"] {
         ctx.out.log(Level::Notice, || alloc::format!("MASTER <-> REPLICA sync: {line}"));
     }
-    let mut metadata = Head { libraries: staged.libraries, ..Head::default() };
+    let mut metadata = RdbMetadata { libraries: staged.libraries, ..RdbMetadata::default() };
     for (key, value) in &staged.fields {
-        metadata.take(key, value);
+        metadata.set_aux(key, value);
     }
     ctx.state.store.replace_all_with(staged.store);
-    atomic::import::told_by_snapshot(ctx, &metadata.imports);
+    atomic::import::restore_from_snapshot(ctx, &metadata.imports);
     ctx.state.repl.local_expires.clear();
     ctx.state.repl.database = metadata.database.unwrap_or(0);
     watch::touch_all(ctx);
-    metadata.lines(ctx, false);
+    metadata.log(ctx, false);
     let keys = staged.keys;
     ctx.out.log(Level::Notice, || {
         alloc::format!("Done loading RDB, keys loaded: {keys}, keys expired: 0.")
     });
     let repl = &mut ctx.state.repl;
-    repl.before = None;
+    repl.secondary = None;
     repl.resumable = history.is_some();
     (repl.id, repl.offset) = history.unwrap_or_else(|| (ReplId::random(&mut ctx.state.rng), 0));
     repl.restart_backlog(&ctx.state.config);
@@ -95,7 +95,7 @@ fn replace_dataset(ctx: &mut Ctx<'_>, staged: Staging, history: Option<(ReplId, 
 
 /// The metadata of an RDB snapshot.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Head {
+pub(crate) struct RdbMetadata {
     version: String,
     ctime_s: Option<u64>,
     /// The memory usage of the server that wrote the snapshot.
@@ -108,9 +108,9 @@ pub(crate) struct Head {
     pub imports: Vec<Vec<u8>>,
 }
 
-impl Head {
+impl RdbMetadata {
     /// Records an auxiliary field.
-    pub fn take(&mut self, key: &[u8], value: &[u8]) {
+    pub fn set_aux(&mut self, key: &[u8], value: &[u8]) {
         let text = core::str::from_utf8(value).unwrap_or_default();
         match key {
             b"redis-ver" | b"valkey-ver" => {
@@ -125,7 +125,7 @@ impl Head {
     }
 
     /// Logs the metadata.
-    pub fn lines(&self, ctx: &mut Ctx<'_>, is_base: bool) {
+    pub fn log(&self, ctx: &mut Ctx<'_>, is_base: bool) {
         if !self.version.is_empty() {
             let line = || alloc::format!("Loading RDB produced by version {}", self.version);
             ctx.out.log(Level::Notice, line);

@@ -8,7 +8,7 @@ mod load;
 #[cfg(test)]
 mod tests;
 
-pub(crate) use load::Head;
+pub(crate) use load::RdbMetadata;
 
 use alloc::{
     string::{String, ToString as _},
@@ -26,12 +26,12 @@ use crate::{
             persistence,
             replication::{disconnect_replicas, on_failover_reply, reset_master_link, send_ack},
         },
-        store::database,
+        store::parse_db_index,
     },
 };
 
 /// Starts the handshake on a new connection to the master.
-pub(crate) fn up(ctx: &mut Ctx<'_>, link: LinkId) {
+pub(crate) fn on_link_up(ctx: &mut Ctx<'_>, link: LinkId) {
     let now = ctx.now.mono;
     let Some(upstream) =
         ctx.state.repl.upstream.as_mut().filter(|upstream| upstream.link == Some(link))
@@ -45,7 +45,7 @@ pub(crate) fn up(ctx: &mut Ctx<'_>, link: LinkId) {
 }
 
 /// Handles a closed or failed connection to the master.
-pub(crate) fn down(ctx: &mut Ctx<'_>, link: LinkId, reason: DownReason) {
+pub(crate) fn on_link_down(ctx: &mut Ctx<'_>, link: LinkId, reason: DownReason) {
     let Some(upstream) =
         ctx.state.repl.upstream.as_ref().filter(|upstream| upstream.link == Some(link))
     else {
@@ -68,7 +68,7 @@ pub(crate) fn down(ctx: &mut Ctx<'_>, link: LinkId, reason: DownReason) {
 }
 
 /// Handles bytes from the master.
-pub(crate) fn bytes(ctx: &mut Ctx<'_>, cluster: &mut ClusterState, link: LinkId, bytes: &[u8]) {
+pub(crate) fn on_data(ctx: &mut Ctx<'_>, cluster: &mut ClusterState, link: LinkId, bytes: &[u8]) {
     let now = ctx.now.mono;
     let Some(upstream) =
         ctx.state.repl.upstream.as_mut().filter(|upstream| upstream.link == Some(link))
@@ -286,7 +286,7 @@ fn on_command(ctx: &mut Ctx<'_>, cluster: &mut ClusterState, args: Vec<Vec<u8>>)
         }
         // The ACK excludes the GETACK itself.
         (b"REPLCONF", b"GETACK") => send_ack(ctx),
-        (b"SELECT", db) => match database(&ctx.state.config, db) {
+        (b"SELECT", db) => match parse_db_index(&ctx.state.config, db) {
             Some(number) => ctx.state.repl.database = number,
             None => {
                 let text = String::from_utf8_lossy(db).into_owned();
@@ -307,7 +307,7 @@ fn on_command(ctx: &mut Ctx<'_>, cluster: &mut ClusterState, args: Vec<Vec<u8>>)
 fn apply_transaction(ctx: &mut Ctx<'_>, cluster: &mut ClusterState, queued: &[Vec<Vec<u8>>]) {
     let mut refused = false;
     for args in queued {
-        if let Err(error) = crate::server::command::known(&slices(args)) {
+        if let Err(error) = crate::server::command::resolve(&slices(args)) {
             report_apply_error(ctx, &error.to_string(), "<unknown>");
             refused = true;
         }
@@ -321,7 +321,7 @@ fn apply_transaction(ctx: &mut Ctx<'_>, cluster: &mut ClusterState, queued: &[Ve
     for args in queued {
         match args.as_slice() {
             [name, number] if name.eq_ignore_ascii_case(b"SELECT") => {
-                if let Some(number) = database(&ctx.state.config, number) {
+                if let Some(number) = parse_db_index(&ctx.state.config, number) {
                     ctx.state.repl.database = number;
                 }
             }
@@ -338,7 +338,7 @@ fn slices(args: &[Vec<u8>]) -> Vec<&[u8]> {
 fn apply(ctx: &mut Ctx<'_>, cluster: &mut ClusterState, argv: &[Vec<u8>]) {
     let args = slices(argv);
     ctx.state.store.select(ctx.state.repl.database);
-    match crate::server::command::known(&args) {
+    match crate::server::command::resolve(&args) {
         Err(error) => report_apply_error(ctx, &error.to_string(), "<unknown>"),
         Ok(command) => {
             let result = crate::server::command::apply(ctx, cluster, command, &args);

@@ -5,10 +5,10 @@ use crate::{fnv::Fnv, time::Instant};
 
 impl Repl {
     /// Adds this state to the node's digest.
-    pub fn feed(&self, hash: &mut Fnv) {
+    pub fn hash_into(&self, hash: &mut Fnv) {
         let at = |instant: Option<Instant>| instant.map_or(u64::MAX, Instant::as_micros);
         hash.bytes(self.id.as_str().as_bytes());
-        if let Some((id, end)) = &self.before {
+        if let Some((id, end)) = &self.secondary {
             hash.bytes(id.as_str().as_bytes());
             hash.u64(*end);
         }
@@ -17,9 +17,9 @@ impl Repl {
             u64::from(self.resumable) | u64::from(self.is_stream_paused) << 2,
             self.selected.map_or(u64::MAX, u64::from),
             u64::from(self.database),
-            at(self.due),
+            at(self.cron_due),
             self.pinged_at.as_micros(),
-            at(self.alone_since),
+            at(self.no_replicas_since),
             self.dialled,
             self.waiters.deadline().as_micros(),
             self.queued.as_ref().map_or(u64::MAX, |queue| queue.len() as u64),

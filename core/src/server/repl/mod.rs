@@ -51,7 +51,7 @@ pub(crate) struct Repl {
     /// The history that the data belongs to.
     pub id: ReplId,
     /// The secondary ID (`master_replid2`), and the first offset that is not part of its history.
-    pub before: Option<(ReplId, u64)>,
+    pub secondary: Option<(ReplId, u64)>,
     /// Bytes of the stream that the data contains: produced by a master, processed by a replica.
     pub offset: u64,
     /// The last bytes of the stream; a master has none before the first replica came.
@@ -86,12 +86,12 @@ pub(crate) struct Repl {
     /// Suppresses PING and GETACK while a manual failover waits for equal offsets.
     pub is_stream_paused: bool,
     /// When the replication cron is next due; `None` if it has nothing to do.
-    pub due: Option<Instant>,
+    pub cron_due: Option<Instant>,
     /// When a master put the last PING into the stream. A changed period counts from here too:
     /// making it longer must not cause another PING.
     pub pinged_at: Instant,
     /// When this master lost its last replica, for `repl-backlog-ttl`.
-    pub alone_since: Option<Instant>,
+    pub no_replicas_since: Option<Instant>,
     dialled: u64,
 }
 
@@ -162,7 +162,7 @@ impl ReplId {
     }
 
     /// The first eight characters, which are enough to tell IDs apart in the UI.
-    pub fn head(&self) -> u64 {
+    pub fn prefix(&self) -> u64 {
         self.0.first_chunk().map_or(0, |head| u64::from_be_bytes(*head))
     }
 }
@@ -234,7 +234,7 @@ impl Repl {
     pub fn next_deadline(&self) -> Instant {
         let waiting = self.failover.as_ref().filter(|failover| !failover.hands_over);
         let failover = waiting.map_or(Instant::NEVER, |failover| failover.until);
-        self.due.unwrap_or(Instant::NEVER).min(self.waiters.deadline()).min(failover)
+        self.cron_due.unwrap_or(Instant::NEVER).min(self.waiters.deadline()).min(failover)
     }
 
     /// Replicas with an ACK within `min-replicas-max-lag`.
@@ -245,7 +245,7 @@ impl Repl {
 
     /// Schedules the replication cron for `at` at the latest.
     pub fn wake_by(&mut self, at: Instant) {
-        self.due = Some(self.due.map_or(at, |due| due.min(at)));
+        self.cron_due = Some(self.cron_due.map_or(at, |due| due.min(at)));
     }
 
     /// Adds bytes to the stream, if there is a backlog to keep them.
@@ -286,7 +286,7 @@ impl Repl {
 
     /// Starts a new history here and remembers the old one (a promotion).
     pub fn shift_id(&mut self, to: ReplId) {
-        self.before = Some((self.id, self.offset + 1));
+        self.secondary = Some((self.id, self.offset + 1));
         self.id = to;
     }
 
@@ -297,7 +297,7 @@ impl Repl {
         self.waiters.remove(client);
         let replica = self.replicas.detach(client)?;
         if self.replicas.is_empty() {
-            self.alone_since = Some(now);
+            self.no_replicas_since = Some(now);
         }
         Some(replica)
     }

@@ -37,9 +37,9 @@ impl Repl {
         };
         text.line("master_failover_state", failover);
         text.line("master_replid", self.id);
-        text.line("master_replid2", self.before.map_or(ReplId::NONE, |(id, _)| id));
+        text.line("master_replid2", self.secondary.map_or(ReplId::NONE, |(id, _)| id));
         text.line("master_repl_offset", self.offset);
-        match self.before {
+        match self.secondary {
             Some((_, end)) => text.line("second_repl_offset", end),
             None => text.line("second_repl_offset", -1),
         }

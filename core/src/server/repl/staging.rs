@@ -64,7 +64,7 @@ impl Staging {
                 }
             }
             Item::Sizes { .. } => {}
-            Item::Database(n) => self.store.select(RdbError::database(n, self.databases)?),
+            Item::Database(n) => self.store.select(RdbError::check_database(n, self.databases)?),
             Item::Function(_) => self.libraries += 1,
             // Redis skips collections without elements too.
             Item::Entry { value, .. } if value.is_empty() => {}

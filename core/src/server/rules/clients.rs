@@ -34,7 +34,7 @@ pub struct ClientView {
 }
 
 /// Returns the state of a client, if it is connected.
-pub(crate) fn look(state: &ServerState, now: Now, client: ClientId) -> Option<ClientView> {
+pub(crate) fn view(state: &ServerState, now: Now, client: ClientId) -> Option<ClientView> {
     let session = state.sessions.get(&client)?;
     let class = if session.is_replica {
         ClientClass::Replica
@@ -60,7 +60,12 @@ pub(crate) fn look(state: &ServerState, now: Now, client: ClientId) -> Option<Cl
 }
 
 /// Creates the session of a new client.
-pub(crate) fn came(ctx: &mut Ctx<'_>, client: ClientId, remote: Option<Addr>, local: Option<Addr>) {
+pub(crate) fn on_connect(
+    ctx: &mut Ctx<'_>,
+    client: ClientId,
+    remote: Option<Addr>,
+    local: Option<Addr>,
+) {
     let needs_password = !ctx.state.config.requirepass.is_empty();
     let session = Session::new(remote, local, needs_password, ctx.now.mono);
     ctx.state.stats.connections += 1;
@@ -68,7 +73,7 @@ pub(crate) fn came(ctx: &mut Ctx<'_>, client: ClientId, remote: Option<Addr>, lo
 }
 
 /// Removes all state of a client whose connection is closed or closing.
-pub(crate) fn gone(ctx: &mut Ctx<'_>, client: ClientId) {
+pub(crate) fn on_disconnect(ctx: &mut Ctx<'_>, client: ClientId) {
     watch::unwatch(ctx, client);
     ctx.state.pubsub.remove_client(client);
     ctx.state.pauses.remove_client(client);
@@ -76,17 +81,17 @@ pub(crate) fn gone(ctx: &mut Ctx<'_>, client: ClientId) {
     if let Some(shutdown) = &mut ctx.state.persist.shutdown {
         shutdown.clients.retain(|other| *other != client);
     }
-    for job in &mut ctx.state.jobs.open {
+    for job in &mut ctx.state.jobs.active {
         job.client.take_if(|source| *source == client);
     }
     ctx.state.sessions.remove(&client);
-    ctx.state.record.monitors.remove(&client);
+    ctx.state.command_stats.monitors.remove(&client);
     ctx.state.tracking.disable(client);
     replication::on_disconnect(ctx, client);
 }
 
 /// Closes the connection of a client, which the driver will not report as gone.
 pub(crate) fn close(ctx: &mut Ctx<'_>, client: ClientId) {
-    gone(ctx, client);
+    on_disconnect(ctx, client);
     ctx.out.push(Effect::CloseClient { client });
 }

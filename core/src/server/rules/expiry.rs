@@ -34,7 +34,7 @@ pub(crate) fn expire_on_access(ctx: &mut Ctx<'_>, slot: Slot, key: &[u8], writes
 }
 
 /// Runs one active expiry cycle and propagates the deletions.
-pub(crate) fn expire(ctx: &mut Ctx<'_>) {
+pub(crate) fn active_expire_cycle(ctx: &mut Ctx<'_>) {
     if ctx.state.debug.active_expire_disabled {
         return;
     }

@@ -59,7 +59,7 @@ fn dial(ctx: &mut Ctx<'_>, to: Target, task: Task) {
 }
 
 /// Sends the keys on a new connection. Returns `false` if `id` is not a MIGRATE link.
-pub(crate) fn up(ctx: &mut Ctx<'_>, id: LinkId) -> bool {
+pub(crate) fn on_link_up(ctx: &mut Ctx<'_>, id: LinkId) -> bool {
     let Some(link) = ctx.state.migrations.links.get_mut(&id) else { return false };
     if let Some(task) = link.take_task() {
         link.stage = Stage::Sent(task);
@@ -97,7 +97,7 @@ fn send(ctx: &mut Ctx<'_>, id: LinkId) {
             continue;
         };
         let payload = rdb::dump_with_compression(ctx.state.config.rdbcompression, |to| {
-            entry.value().write_to(to)
+            entry.value().write_to(to);
         });
         let ttl = format!("{}", entry.expire().map_or(0, |at| remaining_ttl_ms(at, now.wall)));
         let mut args: Vec<&[u8]> = alloc::vec![restore, key, ttl.as_bytes(), &payload];
@@ -125,7 +125,7 @@ fn remaining_ttl_ms(at: UnixMillis, now: UnixMillis) -> u64 {
 }
 
 /// Handles replies from the target. Returns `false` if `id` is not a MIGRATE link.
-pub(crate) fn bytes(ctx: &mut Ctx<'_>, id: LinkId, bytes: &[u8]) -> bool {
+pub(crate) fn on_data(ctx: &mut Ctx<'_>, id: LinkId, bytes: &[u8]) -> bool {
     let now = ctx.now.mono;
     let Some(link) = ctx.state.migrations.links.get_mut(&id) else { return false };
     let fits = link.receive(bytes);
@@ -161,7 +161,7 @@ pub(crate) fn bytes(ctx: &mut Ctx<'_>, id: LinkId, bytes: &[u8]) -> bool {
 }
 
 /// Handles a closed or failed connection. Returns `false` if `id` is not a MIGRATE link.
-pub(crate) fn down(ctx: &mut Ctx<'_>, id: LinkId, reason: DownReason) -> bool {
+pub(crate) fn on_link_down(ctx: &mut Ctx<'_>, id: LinkId, reason: DownReason) -> bool {
     let Some(link) = ctx.state.migrations.links.get_mut(&id) else { return false };
     let stale = link.has_replied && link.task_mut().is_some_and(|task| !task.has_replies());
     if stale {

@@ -38,7 +38,7 @@ pub(crate) fn removal_event(ctx: &mut Ctx<'_>, class: u16, name: &str, key: &[u8
 
 /// Publishes `new` for the keys created since the last call.
 pub(crate) fn new_key_events(ctx: &mut Ctx<'_>) {
-    for key in ctx.state.store.take_fresh() {
+    for key in ctx.state.store.take_new_keys() {
         event(ctx, event::NEW, "new", &key);
     }
 }

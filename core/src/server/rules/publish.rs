@@ -120,7 +120,7 @@ fn protocol_of(ctx: &Ctx<'_>, client: ClientId) -> Protocol {
 }
 
 /// Ends the shard channel subscriptions of slots that have left this shard.
-pub(crate) fn slots_lost(ctx: &mut Ctx<'_>, slots: &[Slot]) {
+pub(crate) fn unsubscribe_slots(ctx: &mut Ctx<'_>, slots: &[Slot]) {
     for slot in slots {
         for (name, client) in ctx.state.pubsub.slot_subscriptions(*slot) {
             ctx.state.pubsub.unsubscribe(client, Kind::Shard, &name);

@@ -123,7 +123,7 @@ impl Blocked {
     }
 
     /// Adds this state to the node's digest.
-    pub fn feed(&self, hash: &mut Fnv) {
+    pub fn hash_into(&self, hash: &mut Fnv) {
         for (client, request) in &self.clients {
             hash.u64(client.0);
             hash.u64(request.until.as_micros());

@@ -66,7 +66,7 @@ pub(crate) struct Session {
     /// `CLIENT NO-EVICT ON`.
     pub no_evict: bool,
     /// The size of the output buffer, as last reported by the driver.
-    pub waiting: u64,
+    pub output_bytes: u64,
 }
 
 /// `CLIENT REPLY`.
@@ -107,7 +107,7 @@ impl Session {
             subscribed: false,
             reply_mode: ReplyMode::On,
             no_evict: false,
-            waiting: 0,
+            output_bytes: 0,
         }
     }
 }

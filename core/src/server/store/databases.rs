@@ -19,7 +19,7 @@ use super::{DebugDigest, Digest, Keyspace};
 use crate::{config::Config, server::resp::parse_i64, time::UnixMillis};
 
 /// Parses a database index and checks its range.
-pub(crate) fn database(config: &Config, arg: &[u8]) -> Option<u32> {
+pub(crate) fn parse_db_index(config: &Config, arg: &[u8]) -> Option<u32> {
     let number = parse_i64(arg).and_then(|n| u32::try_from(n).ok())?;
     (number < config.databases_in_use()).then_some(number)
 }

@@ -45,7 +45,7 @@ impl DebugDigest {
         };
         self.mix(&[0, 0, 0, number]);
         match value {
-            Value::Str(text) => self.mix(text.view(&mut itoa::Buffer::new())),
+            Value::Str(text) => self.mix(text.as_bytes(&mut itoa::Buffer::new())),
             Value::List(list) => list.iter().for_each(|item| self.mix(item)),
             Value::Set(set) => set.iter().for_each(|member| self.xor(&member)),
             Value::ZSet(zset) => {

@@ -33,7 +33,7 @@ use alloc::{collections::BTreeSet, sync::Arc, vec::Vec};
 
 pub(crate) use crate::types::glob::glob;
 use by_slot::SlotTable;
-pub(crate) use databases::{Databases, database};
+pub(crate) use databases::{Databases, parse_db_index};
 pub(crate) use debug_digest::DebugDigest;
 pub(crate) use entry::Entry;
 pub(crate) use hash::Hash;
@@ -124,7 +124,7 @@ impl Keyspace {
     }
 
     /// The keys created since the last call, in order.
-    pub fn take_fresh(&mut self) -> Vec<Key> {
+    pub fn take_new_keys(&mut self) -> Vec<Key> {
         self.new_keys.as_mut().map(core::mem::take).unwrap_or_default()
     }
 

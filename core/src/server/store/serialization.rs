@@ -18,7 +18,7 @@ impl Value {
     /// Serializes the value.
     pub fn write_to(&self, writer: ValueWriter<'_>) {
         match self {
-            Self::Str(text) => writer.string(text.view(&mut itoa::Buffer::new())),
+            Self::Str(text) => writer.string(text.as_bytes(&mut itoa::Buffer::new())),
             Self::List(list) => writer.list(list.iter()),
             Self::Hash(hash) if hash.is_packed() => writer.small_hash(hash.iter()),
             Self::Hash(hash) => writer.hash(hash.len(), hash.iter()),

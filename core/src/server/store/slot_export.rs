@@ -92,7 +92,7 @@ impl Value {
         let (name, len): (&[u8], usize) = match self {
             Self::Str(text) => {
                 let mut buf = itoa::Buffer::new();
-                let text = text.view(&mut buf);
+                let text = text.as_bytes(&mut buf);
                 let to = text.len().min(from + STRING_CHUNK_BYTES);
                 write(&[if from == 0 { b"SET" } else { b"APPEND" }, key, &text[from..to]]);
                 return (to < text.len()).then_some(to);

@@ -137,7 +137,7 @@ impl Value {
         match self {
             Self::Str(text) => {
                 hash.number(0);
-                hash.bytes(text.view(&mut itoa::Buffer::new()));
+                hash.bytes(text.as_bytes(&mut itoa::Buffer::new()));
             }
             Self::Hash(inner) => inner.hash_into(hash),
             Self::List(inner) => inner.hash_into(hash),
@@ -204,7 +204,7 @@ impl Str {
     }
 
     /// The bytes of the string. An integer is formatted into `buf`.
-    pub fn view<'a>(&'a self, buf: &'a mut itoa::Buffer) -> &'a [u8] {
+    pub fn as_bytes<'a>(&'a self, buf: &'a mut itoa::Buffer) -> &'a [u8] {
         match self {
             Self::Int(n) => buf.format(*n).as_bytes(),
             Self::Short(bytes) => bytes,
@@ -269,7 +269,7 @@ mod tests {
             let bytes = alloc::vec![b'x'; len];
             let mut text = Str::new(&bytes);
             assert_eq!(matches!(text, Str::Short(_)), len <= SHORT_MAX, "{len}");
-            assert_eq!(text.view(&mut itoa::Buffer::new()), bytes, "{len}");
+            assert_eq!(text.as_bytes(&mut itoa::Buffer::new()), bytes, "{len}");
             assert_eq!((text.len(), text.as_i64()), (len, None));
             text.make_mut().push(b'y');
             assert_eq!(text.len(), len + 1);

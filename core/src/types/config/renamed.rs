@@ -42,7 +42,7 @@ impl Renamed {
 
     /// Restores the original command name in a request, using `buffer` if it differs. Returns
     /// `None` if the command is not available under this name.
-    pub(crate) fn usual<'a, 'w>(
+    pub(crate) fn resolve_args<'a, 'w>(
         &self,
         args: &'a [&'w [u8]],
         buffer: &'a mut Vec<&'w [u8]>,

@@ -164,13 +164,13 @@ impl Client {
         let node = match self.connections.entry(to) {
             Entry::Occupied(node) => node.into_mut(),
             Entry::Vacant(entry) => {
-                entry.insert(Login::at(to).open()?.waiting(Some(self.timeout))?)
+                entry.insert(Login::for_addr(to).open()?.with_read_timeout(Some(self.timeout))?)
             }
         };
         if asking {
-            node.ask(&["ASKING"])?;
+            node.request(&["ASKING"])?;
         }
-        node.ask(command)
+        node.request(command)
     }
 
     /// Fetches the slot map from the first known node that has one.
@@ -218,7 +218,7 @@ mod tests {
     };
 
     use super::*;
-    use crate::client::connection::here;
+    use crate::client::connection::localhost;
 
     /// A client of a mock node that owns all slots and sends these replies. An empty reply closes
     /// the connection.
@@ -241,7 +241,7 @@ mod tests {
                 }
             }
         });
-        Client::with_library_timeout(vec![here(port)])
+        Client::with_library_timeout(vec![localhost(port)])
     }
 
     #[test]

@@ -12,7 +12,7 @@ use std::{
 use slotscope_core::rng::{Rng, Seed};
 
 use super::{ErrorReporter, client::Client, options::SeedNode};
-use crate::terminal::say;
+use crate::terminal::print_line;
 
 const COUNTERS: u32 = 1000;
 /// A line each second.
@@ -65,7 +65,7 @@ pub(crate) fn run(seed: &SeedNode) -> anyhow::Result<()> {
     let mut rng = Rng::new(Seed::from_u64(1));
     let mut last_known: BTreeMap<u32, i64> = BTreeMap::new();
     let mut stats = Stats::default();
-    say(
+    print_line(
         "Each second: reads (R) and writes (W) so far, with errors. `lost` counts writes that the cluster \
          confirmed and then forgot (how that can be: `slotscope sheet 6`); without that word, none are. \
          Like a client library, it tries again for a moment before it counts an error. \
@@ -106,10 +106,10 @@ pub(crate) fn run(seed: &SeedNode) -> anyhow::Result<()> {
         }
         if reported_at.elapsed() >= REPORT_INTERVAL {
             reported_at = Instant::now();
-            say(&stats.line());
+            print_line(&stats.line());
             if stats.unacknowledged > 0 && !is_explained {
                 is_explained = true;
-                say(NOACK_HINT);
+                print_line(NOACK_HINT);
             }
         }
     }

@@ -3,7 +3,7 @@
 use std::{thread, time::Duration};
 
 use super::{ErrorReporter, client::Client, options::SeedNode};
-use crate::terminal::say;
+use crate::terminal::print_line;
 
 /// Slow enough to be read.
 const INTERVAL: Duration = Duration::from_millis(100);
@@ -23,7 +23,7 @@ pub(crate) fn run(seed: &SeedNode) -> anyhow::Result<()> {
     loop {
         last = last.saturating_add(1);
         match write_and_read(&mut cluster, last) {
-            Ok(value) => say(&value),
+            Ok(value) => print_line(&value),
             Err(error) => errors.report(format!("error {error}")),
         }
         thread::sleep(INTERVAL);

@@ -14,7 +14,7 @@ use std::{
 pub(crate) use self::{
     consistency::run as consistency_test, example::run as example, options::SeedNode,
 };
-use crate::terminal::say;
+use crate::terminal::print_line;
 
 /// The pause after an error, which gives the cluster time to recover.
 const ERROR_PAUSE: Duration = Duration::from_millis(100);
@@ -31,7 +31,7 @@ struct ErrorReporter {
 impl ErrorReporter {
     fn report(&mut self, line: String) {
         if self.printed_at.get(&line).is_none_or(|at| at.elapsed() > REPEAT_INTERVAL) {
-            say(&line);
+            print_line(&line);
             self.printed_at.insert(line, Instant::now());
         }
         thread::sleep(ERROR_PAUSE);

@@ -30,7 +30,7 @@ use crate::{
         class,
         lab::{self, Assets},
     },
-    terminal::say,
+    terminal::print_line,
 };
 
 pub(crate) const EXAMPLES: &str = "\
@@ -84,7 +84,7 @@ pub(crate) fn run(args: &AttachArgs) -> anyhow::Result<()> {
     let addr = seed.to_string();
     let (node, snapshot) = crate::client::node_query::open(&seed)
         .and_then(|mut node| {
-            crate::client::node_query::ask(&mut node).map(|snapshot| (node, snapshot))
+            crate::client::node_query::fetch_snapshot(&mut node).map(|snapshot| (node, snapshot))
         })
         .map_err(|failure| anyhow!("{}", advice(&addr, &failure)))?;
     let watch = ClusterWatcher::start(seed, node, snapshot).map_err(|reason| {
@@ -99,12 +99,12 @@ pub(crate) fn run(args: &AttachArgs) -> anyhow::Result<()> {
         let localhost = IpAddr::from(Ipv4Addr::LOCALHOST);
         let url = |addr| format!("http://{}/#/attach", SocketAddr::new(addr, port));
         let status = first_status(&watch).await;
-        say(&status.status(Lang::En).text);
-        say(&format!("The cluster of {addr}: {}", url(localhost)));
+        print_line(&status.status(Lang::En).text);
+        print_line(&format!("The cluster of {addr}: {}", url(localhost)));
         if !args.bind.is_loopback() && !args.bind.is_unspecified() {
-            say(&format!("For others: {}", url(args.bind)));
+            print_line(&format!("For others: {}", url(args.bind)));
         }
-        say("Slotscope only watches and changes nothing. Ctrl-C stops watching; the cluster keeps running.");
+        print_line("Slotscope only watches and changes nothing. Ctrl-C stops watching; the cluster keeps running.");
         if !args.no_open {
             lab::open_browser(&url(localhost));
         }
@@ -112,7 +112,7 @@ pub(crate) fn run(args: &AttachArgs) -> anyhow::Result<()> {
             result = serve::serve(listeners, assets, watch, status) => result.context("the page's server failed"),
             stopped = signal::ctrl_c() => {
                 stopped.context("cannot listen for Ctrl-C")?;
-                say("");
+                print_line("");
                 Ok(())
             }
         }
@@ -162,26 +162,26 @@ fn seed_address(args: &AttachArgs) -> anyhow::Result<Address> {
 /// The error message, with advice, for a seed node that cannot be queried.
 fn advice(addr: &str, failure: &NoReply) -> String {
     match failure {
-        NoReply::Nobody => format!(
+        NoReply::ConnectionRefused => format!(
             "no server listens at {addr}. `slotscope create-cluster start` makes a cluster to look at"
         ),
-        NoReply::Late => {
+        NoReply::TimedOut => {
             format!("{addr} does not answer. Check the address, and whether the server is frozen.")
         }
-        NoReply::Refuses(reason) if reason.contains("cluster support disabled") => format!(
+        NoReply::Rejected(reason) if reason.contains("cluster support disabled") => format!(
             "{addr} is a server without a cluster (cluster-enabled no), and only clusters can be shown"
         ),
-        NoReply::Refuses(reason) if reason.starts_with("NOAUTH") => {
+        NoReply::Rejected(reason) if reason.starts_with("NOAUTH") => {
             format!("{addr} wants a password: -a PASSWORD, or REDISCLI_AUTH in the environment")
         }
-        NoReply::Refuses(reason) if reason.starts_with("WRONGPASS") => {
+        NoReply::Rejected(reason) if reason.starts_with("WRONGPASS") => {
             format!("{addr} refuses this password, or there is no such user")
         }
-        NoReply::Refuses(reason) if reason.starts_with("NOPERM") => format!(
+        NoReply::Rejected(reason) if reason.starts_with("NOPERM") => format!(
             "this user may not look at the cluster; it needs +cluster|nodes +cluster|info +info +time. \
              {addr} says: {reason}"
         ),
-        NoReply::Refuses(reason) => format!("{addr} cannot be looked at. It says: {reason}"),
+        NoReply::Rejected(reason) => format!("{addr} cannot be looked at. It says: {reason}"),
         NoReply::Other(reason) => format!("cannot ask {addr}: {reason}"),
     }
 }

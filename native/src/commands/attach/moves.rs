@@ -61,7 +61,7 @@ impl Migration {
 
 /// Fetches a node's jobs, newest first. `None` if the command is unknown or not permitted.
 pub(super) fn fetch(node: &mut Connection) -> Result<Option<Vec<Migration>>, NoReply> {
-    let reply = node.ask(&["CLUSTER", "GETSLOTMIGRATIONS"])?;
+    let reply = node.request(&["CLUSTER", "GETSLOTMIGRATIONS"])?;
     let parse = |jobs: &[Value]| {
         let all = jobs.iter().filter_map(Migration::parse).enumerate();
         all.filter(|(index, job)| *index < JOBS_MAX || !job.is_finished())

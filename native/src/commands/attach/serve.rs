@@ -22,10 +22,13 @@ use crate::{
         class::connection_limits::LimitedListener,
         lab::{
             Assets,
-            serve::{file, guarded, is_ours, json_of, plain},
+            serve::{
+                file_response, is_trusted_request, json_response, text_response,
+                with_security_headers,
+            },
         },
     },
-    terminal::say,
+    terminal::print_line,
 };
 
 /// The longest wait of a long poll.
@@ -67,7 +70,7 @@ pub(super) async fn serve(
                 let (revision, before) = (sender.borrow().0, sender.borrow().1.state());
                 let status = watch.status();
                 if status.state() != before {
-                    say(&status.status(Lang::En).text);
+                    print_line(&status.status(Lang::En).text);
                 }
                 sender.send_replace((revision + 1, status));
             }
@@ -77,12 +80,15 @@ pub(super) async fn serve(
 
 async fn handle_request(State(mut shared): State<SharedState>, request: Request) -> Response {
     let (method, uri, headers) = (request.method(), request.uri(), request.headers());
-    guarded(if !is_ours(headers) {
-        plain(StatusCode::FORBIDDEN, "This page answers to addresses of this machine only.\n")
+    with_security_headers(if !is_trusted_request(headers) {
+        text_response(
+            StatusCode::FORBIDDEN,
+            "This page answers to addresses of this machine only.\n",
+        )
     } else if uri.path() != "/attach.json" {
-        file(&shared.assets, method, uri.path(), headers)
+        file_response(&shared.assets, method, uri.path(), headers)
     } else if *method != Method::GET {
-        plain(StatusCode::METHOD_NOT_ALLOWED, "This page only shows the cluster.\n")
+        text_response(StatusCode::METHOD_NOT_ALLOWED, "This page only shows the cluster.\n")
     } else {
         // With `?since=7`, wait for a revision other than 7.
         let since = uri.query().and_then(|query| query.strip_prefix("since=")?.parse().ok());
@@ -94,6 +100,6 @@ async fn handle_request(State(mut shared): State<SharedState>, request: Request)
             .await,
         );
         let (revision, status) = shared.revision.borrow().clone();
-        json_of(StatusCode::OK, &shared.watch.to_json(revision, &status))
+        json_response(StatusCode::OK, &shared.watch.to_json(revision, &status))
     })
 }

@@ -149,13 +149,13 @@ impl ClusterWatcher {
     /// Polls a node once. Without a connection, tries each of its known addresses.
     fn poll(self: &Arc<Self>, id: NodeId, node: &mut Option<Connection>) -> Result<(), NoReply> {
         if let Some(open) = node {
-            return self.record_reply(id, node_query::ask(open)?);
+            return self.record_reply(id, node_query::fetch_snapshot(open)?);
         }
         let mut reason = None;
         for (host, port) in self.addresses(id) {
             let to = Address { host, port, ..self.seed.clone() };
             let result = node_query::open(&to).and_then(|mut open| {
-                let snapshot = node_query::ask(&mut open)?;
+                let snapshot = node_query::fetch_snapshot(&mut open)?;
                 self.record_reply(id, snapshot)?;
                 Ok(open)
             });
@@ -286,10 +286,10 @@ impl ClusterWatcher {
             self.lock().0.iter().filter_map(last_reply).collect();
         let nodes = replies.iter().map(|(id, snapshot, is_answering)| LiveNode {
             id: id.as_str(),
-            told: snapshot,
+            snapshot,
             is_answering: *is_answering,
         });
-        LiveStatus::of(&nodes.collect::<Vec<_>>())
+        LiveStatus::from_nodes(&nodes.collect::<Vec<_>>())
     }
 
     /// The complete state, for the page.

@@ -39,7 +39,7 @@ pub(super) fn find(path: &Path) -> anyhow::Result<Files> {
         return Ok(from_file_names(path)?
             .with_note("its manifest is gone: read in the order of their names"));
     }
-    let instance = Instance { folder: path.into(), ..Instance::at(path) };
+    let instance = Instance { folder: path.into(), ..Instance::from_folder(path) };
     let aof = instance.manifest();
     let aof = aof.parent().filter(|folder| folder.is_dir()).map(Path::to_owned);
     let files = match aof {

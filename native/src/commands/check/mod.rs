@@ -22,8 +22,8 @@ use self::{
     read::{Reader, Report},
 };
 use crate::{
-    commands::create_cluster::newer_replica, processes::login::USUAL_FOLDER, shell::Shell,
-    terminal::say,
+    commands::create_cluster::newer_replica, processes::login::DEFAULT_CLUSTER_DIR, shell::Shell,
+    terminal::print_line,
 };
 
 pub(crate) const EXAMPLES: &str = "\
@@ -49,25 +49,30 @@ pub(crate) struct CheckArgs {
 pub(crate) fn run(args: &CheckArgs) -> anyhow::Result<ExitCode> {
     let files = files::find(&args.path)?;
     let mut reader = Reader::new();
-    files.notes.iter().for_each(|note| say(&format!("{}: {note}", args.path.display())));
+    files.notes.iter().for_each(|note| print_line(&format!("{}: {note}", args.path.display())));
     let reports: Vec<Report> = files.paths.iter().map(|path| reader.read(path)).collect();
-    reports.iter().for_each(|report| say(&format_report(report)));
+    reports.iter().for_each(|report| print_line(&format_report(report)));
     for (name, times) in &reader.unknown {
-        say(&format!("Left out: {times} times {name}, a command that Slotscope does not have."));
+        print_line(&format!(
+            "Left out: {times} times {name}, a command that Slotscope does not have."
+        ));
     }
     let is_intact = files.notes.is_empty() && reports.iter().all(|report| report.damage.is_empty());
     let keys = match reader.keys() {
         1 => "1 key".to_owned(),
         keys => format!("{keys} keys"),
     };
-    say(&format!("{}: {keys}", if is_intact { "All is whole" } else { "What can be saved" }));
+    print_line(&format!(
+        "{}: {keys}",
+        if is_intact { "All is whole" } else { "What can be saved" }
+    ));
     match &args.save {
         Some(path) => {
             save(&reader.dataset(), path)?;
-            say(&format!("Saved in {}. The old files are as they were.", path.display()));
+            print_line(&format!("Saved in {}. The old files are as they were.", path.display()));
             print_restore_steps(&files, path);
         }
-        None if !is_intact && reader.keys() > 0 => say(&format!(
+        None if !is_intact && reader.keys() > 0 => print_line(&format!(
             "To save that into a new file: slotscope check {} --save saved.rdb",
             args.path.display()
         )),
@@ -128,31 +133,34 @@ fn save(dataset: &Dataset, path: &Path) -> anyhow::Result<()> {
 fn print_restore_steps(files: &Files, saved: &Path) {
     let Some(instance) = &files.server else { return };
     if let Some(replica) = newer_replica::replicas_of(instance).first() {
-        say(&format!(
+        print_line(&format!(
             "Careful: if this server comes back as the master, its replica {replica} drops its own copy, \
              which may be whole.\nIf DBSIZE there shows the keys, first type: slotscope cli -p {replica} CLUSTER FAILOVER TAKEOVER\n\
              All steps, with their checks: slotscope repairs repair-files"
         ));
     }
-    say("To go on with it:");
-    let (manifest, shell) = (instance.manifest(), Shell::here());
+    print_line("To go on with it:");
+    let (manifest, shell) = (instance.manifest(), Shell::detect());
     let old = [
         manifest.parent().map(Path::to_owned),
         Some(instance.legacy_aof()),
         Some(instance.snapshot()),
     ];
     for path in old.into_iter().flatten().filter(|path| path.exists()) {
-        say(&format!("  {}", shell.rename(&path, &path.with_added_extension("damaged"))));
+        print_line(&format!("  {}", shell.rename(&path, &path.with_added_extension("damaged"))));
     }
-    say(&format!("  {}", shell.copy(saved, &instance.snapshot())));
+    print_line(&format!("  {}", shell.copy(saved, &instance.snapshot())));
     let dir = instance.folder.parent().unwrap_or(Path::new("."));
     match instance.port {
-        0 => say("  and start the server again (slotscope repairs start-server)"),
-        port if dir.ends_with(USUAL_FOLDER) => {
-            say(&format!("  slotscope create-cluster restart {port}"));
+        0 => print_line("  and start the server again (slotscope repairs start-server)"),
+        port if dir.ends_with(DEFAULT_CLUSTER_DIR) => {
+            print_line(&format!("  slotscope create-cluster restart {port}"));
         }
         port => {
-            say(&format!("  slotscope create-cluster restart {port} --dir {}", shell.quote(dir)));
+            print_line(&format!(
+                "  slotscope create-cluster restart {port} --dir {}",
+                shell.quote(dir)
+            ));
         }
     }
 }

@@ -30,7 +30,7 @@ use self::{
 use crate::{
     commands::lab::{self, Assets},
     platform,
-    terminal::{print, say},
+    terminal::{print, print_line},
 };
 
 pub(crate) const EXAMPLES: &str = "\
@@ -76,7 +76,7 @@ pub(crate) struct ClassArgs {
 /// Serves the class until Ctrl-C.
 pub(crate) fn run(args: &ClassArgs) -> anyhow::Result<()> {
     let assets = Assets::open(args.dist.as_ref())?;
-    if !assets.has("class/index.html") {
+    if !assets.contains("class/index.html") {
         bail!("this page was built without the classroom: `cargo lab-build` builds it");
     }
     let ip = match args.bind {
@@ -113,7 +113,7 @@ pub(crate) fn run(args: &ClassArgs) -> anyhow::Result<()> {
             result = serve(listeners, class) => result.context("the class's server failed"),
             result = signal::ctrl_c() => {
                 result.context("cannot listen for Ctrl-C")?;
-                say("");
+                print_line("");
                 Ok(())
             }
         }
@@ -201,12 +201,16 @@ fn print_instructions(
     code: &str,
     qr: &qrcodegen::QrCode,
 ) {
-    say(&format!("You:      {teacher_url}"));
-    say(&format!("Students: {address}   letters: {code}"));
+    print_line(&format!("You:      {teacher_url}"));
+    print_line(&format!("Students: {address}   letters: {code}"));
     if ip.is_loopback() {
-        say("Only this machine can join. To let others join, run: slotscope class --bind ADDRESS");
+        print_line(
+            "Only this machine can join. To let others join, run: slotscope class --bind ADDRESS",
+        );
     } else if io::stdout().is_terminal() {
         crate::terminal::print_raw(&qr_code::to_terminal(qr));
     }
-    say("Ctrl-C ends the class. To keep its answers, first press “Save the results” under “More”.");
+    print_line(
+        "Ctrl-C ends the class. To keep its answers, first press “Save the results” under “More”.",
+    );
 }

@@ -41,7 +41,10 @@ use super::{
 };
 use crate::commands::lab::{
     Assets,
-    serve::{file, guarded, is_ours, json_of, plain, text},
+    serve::{
+        file_response, header_value, is_trusted_request, json_response, text_response,
+        with_security_headers,
+    },
 };
 
 /// A long poll returns after this time even if nothing has changed.
@@ -140,28 +143,33 @@ async fn handle_request(
     request: Request,
 ) -> Response {
     let (head, body) = request.into_parts();
-    let response = if !is_ours(&head.headers) {
-        plain(StatusCode::FORBIDDEN, "The class answers to addresses of this machine only.\n")
+    let response = if !is_trusted_request(&head.headers) {
+        text_response(
+            StatusCode::FORBIDDEN,
+            "The class answers to addresses of this machine only.\n",
+        )
     } else if !class.try_acquire(peer) {
         sleep(PENALTY_DELAY).await;
-        plain(
+        text_response(
             StatusCode::TOO_MANY_REQUESTS,
             "Too many requests. Wait a few seconds and try again.\n",
         )
     } else {
         match head.uri.path() {
             "/" => Redirect::temporary("/class/").into_response(),
-            "/class/" => file(&class.assets, &head.method, "/class/index.html", &head.headers),
+            "/class/" => {
+                file_response(&class.assets, &head.method, "/class/index.html", &head.headers)
+            }
             path => match path.strip_prefix("/api/") {
                 Some(endpoint) => match handle_api(&class, peer, endpoint, &head, body).await {
-                    Ok(body) => json_of(StatusCode::OK, &body),
+                    Ok(body) => json_response(StatusCode::OK, &body),
                     Err(refusal) => refusal_response(refusal).await,
                 },
-                None => file(&class.assets, &head.method, path, &head.headers),
+                None => file_response(&class.assets, &head.method, path, &head.headers),
             },
         }
     };
-    guarded(response)
+    with_security_headers(response)
 }
 
 async fn refusal_response(refusal: Refusal) -> Response {
@@ -173,7 +181,7 @@ async fn refusal_response(refusal: Refusal) -> Response {
         Refusal::Full => StatusCode::SERVICE_UNAVAILABLE,
         Refusal::BadRequest => StatusCode::BAD_REQUEST,
     };
-    json_of(status, &json!(refusal))
+    json_response(status, &json!(refusal))
 }
 
 /// Handles a request to `/api/<endpoint>`.
@@ -184,7 +192,7 @@ async fn handle_api(
     head: &Parts,
     body: Body,
 ) -> Result<Value, Refusal> {
-    let key = text(&head.headers, &KEY);
+    let key = header_value(&head.headers, &KEY);
     let is_teacher = peer.is_loopback() && key == class.teacher_key;
     let empty = |()| json!({});
     if head.method == Method::GET {
@@ -203,7 +211,8 @@ async fn handle_api(
             JoinInfo::PATH if is_teacher => Ok(json!(class.join_info)),
             ResultsCsv::PATH if is_teacher => {
                 let tag = head.uri.query().and_then(|query| query.strip_prefix("lang="));
-                let csv = class.state().results(crate::lang::Lang::of(tag.unwrap_or_default()));
+                let csv =
+                    class.state().results(crate::lang::Lang::from_tag(tag.unwrap_or_default()));
                 Ok(json!(ResultsCsv { csv }))
             }
             Facts::PATH => Ok(json!(facts())),

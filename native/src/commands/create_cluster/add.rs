@@ -14,14 +14,14 @@ use super::{
     unjoined::is_blank,
 };
 use crate::{
-    client::connection::here,
+    client::connection::localhost,
     lang::t,
     platform::net::is_free,
     processes::{
         self,
         instance::{Instance, Kind, LIKE_DIRECTIVE},
     },
-    terminal::say,
+    terminal::print_line,
 };
 
 /// The directives that a new node copies from a member. Others may name that member's own files.
@@ -40,7 +40,7 @@ pub(super) fn add(args: &ClusterArgs, options: &AddArgs) -> anyhow::Result<()> {
         None => add_shard(&mut members, options)?,
     }
     let status = command_line(&ClusterArgs { nodes: None, ..args.clone() }, "status");
-    say(&t!("cluster-next-step", status));
+    print_line(&t!("cluster-next-step", status));
     Ok(())
 }
 
@@ -59,7 +59,7 @@ fn master_at(members: &Members<'_>, port: u16) -> anyhow::Result<NodeLine> {
 fn add_shard(members: &mut Members<'_>, options: &AddArgs) -> anyhow::Result<()> {
     members.require_all_reachable()?;
     members.wait_for_agreement()?;
-    let entry = here(members.entry.port);
+    let entry = localhost(members.entry.port);
     // An open slot would block resharding, so check before starting a server.
     members.run_manager(&format!("check {entry}"))?;
     let has_replicas = members.lines.iter().any(NodeLine::is_replica);
@@ -69,7 +69,7 @@ fn add_shard(members: &mut Members<'_>, options: &AddArgs) -> anyhow::Result<()>
     let instance = next_free_instance(members)?;
     let port = instance.port;
     start(members, &instance, options.program.as_ref())?;
-    members.run_manager(&format!("add-node {} {entry}", here(port)))?;
+    members.run_manager(&format!("add-node {} {entry}", localhost(port)))?;
     wait_until_known(members, port)?;
     let master = members.at(port)?;
     // Add replicas first, so that incoming slots are replicated from the start.
@@ -78,12 +78,12 @@ fn add_shard(members: &mut Members<'_>, options: &AddArgs) -> anyhow::Result<()>
         add_replica(members, &instance, &master, options.program.as_ref())?;
     }
     if slots > 0 {
-        say(&t!("cluster-moving-slots", count = slots, to = port));
+        print_line(&t!("cluster-moving-slots", count = slots, to = port));
         members.move_slots(slots, "all", &master)?;
     }
     let slots =
         members.at(port)?.slots.iter().map(|(from, to)| to.get() - from.get() + 1).sum::<u16>();
-    say(&t!("cluster-add-master-done", port, slots));
+    print_line(&t!("cluster-add-master-done", port, slots));
     Ok(())
 }
 
@@ -103,7 +103,7 @@ pub(super) fn add_replica(
     members.wait_until(&timeout_message, |members| {
         members.running().any(|(line, reply)| line.endpoint.port == port && reply.has_link)
     })?;
-    say(&t!("cluster-add-replica-done", port, master = master_port));
+    print_line(&t!("cluster-add-replica-done", port, master = master_port));
     Ok(())
 }
 

@@ -19,13 +19,13 @@ use super::{
     unjoined::{is_blank, join_advice, unjoined_ports},
 };
 use crate::{
-    client::{cluster_manager, connection::here},
+    client::{cluster_manager, connection::localhost},
     commands::sheets,
     processes::{
-        instance::{Instance, LOOK_AGAIN},
+        instance::{Instance, POLL_INTERVAL},
         login::Login,
     },
-    terminal::say,
+    terminal::print_line,
 };
 
 /// How long replicas may take to sync with empty masters. Redis delays a sync by five seconds.
@@ -55,7 +55,7 @@ pub(super) fn create(args: &ClusterArgs, instances: &[Instance]) -> anyhow::Resu
         replicas > 0 && myself().any(|line| !line.is_replica() && !line.has_slots());
     if !members.is_empty() && members.iter().all(is_complete) && !lacks_replicas {
         if new.is_empty() {
-            say(&format!(
+            print_line(&format!(
                 "These nodes already form a cluster. Next: {}",
                 command_line(args, "status")
             ));
@@ -65,8 +65,8 @@ pub(super) fn create(args: &ClusterArgs, instances: &[Instance]) -> anyhow::Resu
         if members.iter().any(|reply| reply.keys != Some(0))
             || members.len() >= MIN_NODES_FOR_REPLICAS
         {
-            say("The others already form a cluster, and stay as they are.");
-            join_advice(&statuses).iter().for_each(|line| say(line));
+            print_line("The others already form a cluster, and stay as they are.");
+            join_advice(&statuses).iter().for_each(|line| print_line(line));
             return Ok(());
         }
     }
@@ -81,29 +81,29 @@ pub(super) fn create(args: &ClusterArgs, instances: &[Instance]) -> anyhow::Resu
         }
         reset_nodes(args, instances)?;
     }
-    let nodes: Vec<Addr> = instances.iter().map(|instance| here(instance.port)).collect();
+    let nodes: Vec<Addr> = instances.iter().map(|instance| localhost(instance.port)).collect();
     let manager = Manager::create(nodes, usize::from(replicas), Pairs::InOrder);
     // Running the command means yes.
     let outcome =
         cluster_manager::run(manager, |at| login_for(instances, at).open(), || Some("yes".into()));
-    if !outcome.good {
+    if !outcome.is_success {
         bail!("{}", outcome.last_output.lines().last().unwrap_or("the cluster was not made"));
     }
     wait_until_ready(args, instances);
     if replicas > 0 {
-        say(
+        print_line(
             "The warning is for real clusters: there, each replica (or slave) belongs on its own machine.",
         );
     }
-    say(&format!("Next: {}", command_line(args, "watch")));
-    say(sheets::HINT);
+    print_line(&format!("Next: {}", command_line(args, "watch")));
+    print_line(sheets::HINT);
     Ok(())
 }
 
 /// The login for a node, with the password from its folder.
 fn login_for(instances: &[Instance], at: Addr) -> Login {
-    let instance = instances.iter().find(|instance| here(instance.port) == at);
-    instance.map_or_else(|| Login::at(at), Instance::door)
+    let instance = instances.iter().find(|instance| localhost(instance.port) == at);
+    instance.map_or_else(|| Login::for_addr(at), Instance::login)
 }
 
 /// Waits until the cluster is usable. New masters answer CLUSTERDOWN for two seconds, and a replica
@@ -122,7 +122,7 @@ pub(super) fn wait_until_ready(args: &ClusterArgs, instances: &[Instance]) {
         let statuses = survey_with_foreign(instances, 0);
         let blockers = failover_blockers(&statuses, &rows(&statuses));
         if !blockers.is_empty() {
-            blockers.iter().for_each(|line| say(line));
+            blockers.iter().for_each(|line| print_line(line));
             return;
         }
         // These nodes need action from the user, so waiting for them is pointless.
@@ -132,19 +132,22 @@ pub(super) fn wait_until_ready(args: &ClusterArgs, instances: &[Instance]) {
         let waiting = statuses.iter().filter(|node| is_pending(node) && !needs_user(node.port));
         let waiting: Vec<String> = waiting.map(|node| node.port.to_string()).collect();
         if waiting.is_empty() {
-            rejected.into_iter().for_each(|pair| say(&masterauth_advice(pair)));
+            rejected.into_iter().for_each(|pair| print_line(&masterauth_advice(pair)));
             return;
         }
         if started_at.elapsed() > PROGRESS_DELAY && !std::mem::replace(&mut is_reported, true) {
-            say(&format!(
+            print_line(&format!(
                 "Waiting for {}: masters begin to serve two seconds after they are back, and replicas copy their \
                  master first.",
                 waiting.join(", ")
             ));
         }
-        std::thread::sleep(LOOK_AGAIN);
+        std::thread::sleep(POLL_INTERVAL);
     }
-    say(&format!("Some of them are not ready yet: `{}` tells why.", command_line(args, "status")));
+    print_line(&format!(
+        "Some of them are not ready yet: `{}` tells why.",
+        command_line(args, "status")
+    ));
 }
 
 /// The replies of all nodes. Fails if a node does not answer.
@@ -181,12 +184,12 @@ fn has_cluster_state(reply: &NodeReply) -> bool {
 
 /// Resets the nodes after an interrupted `create`. They have no keys, so nothing is lost.
 fn reset_nodes(args: &ClusterArgs, instances: &[Instance]) -> anyhow::Result<()> {
-    say("An earlier attempt left an incomplete cluster without keys. Resetting the nodes.");
+    print_line("An earlier attempt left an incomplete cluster without keys. Resetting the nodes.");
     let started_at = Instant::now();
     loop {
         for instance in instances {
-            let mut node = instance.door().open()?;
-            let reply = node.ask(&["CLUSTER", "RESET", "HARD"])?;
+            let mut node = instance.login().open()?;
+            let reply = node.request(&["CLUSTER", "RESET", "HARD"])?;
             if let Some(error) = reply.as_error() {
                 bail!("the node on port {} does not start afresh: {error}", instance.port);
             }
@@ -199,6 +202,6 @@ fn reset_nodes(args: &ClusterArgs, instances: &[Instance]) -> anyhow::Result<()>
         if started_at.elapsed() > RESET_TIMEOUT {
             bail!("the nodes do not forget each other: another node may still greet them");
         }
-        std::thread::sleep(LOOK_AGAIN);
+        std::thread::sleep(POLL_INTERVAL);
     }
 }

@@ -23,14 +23,14 @@ use super::{
     survey::{NodeReply, NodeStatus, State, survey, survey_with_foreign},
 };
 use crate::{
-    client::{cluster_manager, connection::here},
+    client::{cluster_manager, connection::localhost},
     lang::t,
     processes::{
-        instance::{Instance, LOOK_AGAIN},
+        instance::{Instance, POLL_INTERVAL},
         labels::list_ports,
         login::PASSWORD_VAR,
     },
-    terminal::say,
+    terminal::print_line,
 };
 
 /// Gossip takes a node timeout to spread, and a failover takes several. This is enough for the
@@ -115,7 +115,7 @@ impl<'a> Members<'a> {
                 let status = command_line(self.args, "status");
                 bail!(t!("cluster-wait-timed-out", problem = timeout_message, status));
             }
-            thread::sleep(LOOK_AGAIN * 4);
+            thread::sleep(POLL_INTERVAL * 4);
         }
     }
 
@@ -168,11 +168,11 @@ impl<'a> Members<'a> {
     /// Sends a command to a member, and prints it so that the user can learn the manual steps.
     pub(super) fn execute(&self, port: u16, command: &[&str]) -> anyhow::Result<()> {
         let line = command.join(" ");
-        say(&format!("{port}: {line}"));
+        print_line(&format!("{port}: {line}"));
         let reply = Instance::new(&self.args.dir, port)
-            .door()
+            .login()
             .open()
-            .and_then(|mut connection| connection.ask(command));
+            .and_then(|mut connection| connection.request(command));
         match reply.with_context(|| format!("{port}: {line}"))?.as_error() {
             Some(error) => bail!("{port}: {line}: {error}"),
             None => Ok(()),
@@ -187,7 +187,7 @@ impl<'a> Members<'a> {
         to: &NodeLine,
     ) -> anyhow::Result<()> {
         self.wait_for_agreement()?;
-        let entry = here(self.entry.port);
+        let entry = localhost(self.entry.port);
         self.run_manager(&format!(
             "reshard {entry} --cluster-from {from} --cluster-to {} --cluster-slots {count} --cluster-yes",
             to.id
@@ -214,7 +214,7 @@ impl<'a> Members<'a> {
     /// Runs a `redis-cli --cluster` command. Of its thousands of output lines, only errors and
     /// warnings are shown, on failure.
     pub(super) fn run_manager(&self, line: &str) -> anyhow::Result<()> {
-        say(&format!("slotscope cli --cluster {line}"));
+        print_line(&format!("slotscope cli --cluster {line}"));
         let mut manager =
             Manager::new(&line.split(' ').collect::<Vec<_>>()).map_err(|reason| anyhow!(reason))?;
         let password =
@@ -223,7 +223,7 @@ impl<'a> Members<'a> {
             manager = manager.signed_in(None, &password);
         }
         let open = |at: slotscope_core::endpoint::Addr| {
-            Instance::new(&self.args.dir, at.port).door().open()
+            Instance::new(&self.args.dir, at.port).login().open()
         };
         let (mut problems, mut moved) = (String::new(), 0_usize);
         let outcome = cluster_manager::run_with_output(
@@ -234,7 +234,7 @@ impl<'a> Members<'a> {
                 if text.starts_with("Moving slot ") {
                     moved += 1;
                     if moved % PROGRESS_SLOTS == 0 {
-                        say(&t!("cluster-reshard-progress", moved));
+                        print_line(&t!("cluster-reshard-progress", moved));
                     }
                 }
                 let is_problem =
@@ -242,7 +242,7 @@ impl<'a> Members<'a> {
                 problems.extend(text.lines().filter(is_problem).flat_map(|line| [line, "\n"]));
             },
         );
-        if outcome.good {
+        if outcome.is_success {
             return Ok(());
         }
         let (last, status) = (outcome.last_output.trim(), command_line(self.args, "status"));

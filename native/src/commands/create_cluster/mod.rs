@@ -35,7 +35,7 @@ use crate::{
         self,
         action::{ProcessAction, Targets},
         instance::Instance,
-        login::USUAL_FOLDER,
+        login::DEFAULT_CLUSTER_DIR,
         logs::{logs, record_fault_time},
         watch::watch,
     },
@@ -130,8 +130,8 @@ fn node_ids(instance: &Instance) -> Vec<(String, u16)> {
 /// The command line for another action on the same nodes.
 fn command_line(args: &ClusterArgs, action: &str) -> String {
     let mut line = format!("slotscope create-cluster {action}");
-    if args.dir.as_os_str() != USUAL_FOLDER {
-        line.push_str(&format!(" --dir {}", Shell::here().quote(&args.dir)));
+    if args.dir.as_os_str() != DEFAULT_CLUSTER_DIR {
+        line.push_str(&format!(" --dir {}", Shell::detect().quote(&args.dir)));
     }
     for (name, number) in [("port", args.port), ("nodes", args.nodes)] {
         if let Some(number) = number {

@@ -15,11 +15,11 @@ use slotscope_core::cluster::nodes_conf::syntax::{NodeLine, answer};
 use super::{options::ClusterArgs, survey::NodeStatus};
 use crate::{
     processes::{
-        instance::{Instance, Kind, LOOK_AGAIN},
+        instance::{Instance, Kind, POLL_INTERVAL},
         login::{Login, field},
         ownership::DataSource,
     },
-    terminal::say,
+    terminal::print_line,
 };
 
 /// The most node timeouts that failure detection and voting take.
@@ -38,12 +38,12 @@ pub(super) struct NewerReplica {
 pub(super) fn find(args: &ClusterArgs, instance: &Instance) -> Option<NewerReplica> {
     let lacks_changes = instance.was_killed() && instance.data() != DataSource::Aof;
     // A copied folder has the pid file of a server that runs elsewhere, and still has the port.
-    if instance.kind() == Kind::Sentinel || !lacks_changes || instance.stranger().is_some() {
+    if instance.kind() == Kind::Sentinel || !lacks_changes || instance.foreign_server().is_some() {
         return None;
     }
     replicas_of(instance)
         .into_iter()
-        .map(|port| NewerReplica { port, login: Instance::new(&args.dir, port).door() })
+        .map(|port| NewerReplica { port, login: Instance::new(&args.dir, port).login() })
         .find(|replica| replica.still_follows(instance.port))
 }
 
@@ -84,7 +84,10 @@ impl NewerReplica {
         };
         let ask = || {
             let mut server = self.login.open()?;
-            std::io::Result::Ok((server.ask(&["INFO", "replication"])?, server.ask(&["DBSIZE"])?))
+            std::io::Result::Ok((
+                server.request(&["INFO", "replication"])?,
+                server.request(&["DBSIZE"])?,
+            ))
         };
         ask().is_ok_and(|(info, keys)| follows(&info) && keys.as_int() != Some(0))
     }
@@ -92,7 +95,7 @@ impl NewerReplica {
     /// Waits until the replica is a master.
     pub(super) fn wait_for_promotion(&self, instance: &Instance) -> anyhow::Result<()> {
         let (old, new) = (instance.port, self.port);
-        say(&format!(
+        print_line(&format!(
             "{old}: was killed, and its replica {new} has newer data. Waiting until {new} has taken over."
         ));
         let started_at = Instant::now();
@@ -106,13 +109,13 @@ impl NewerReplica {
                      slotscope repairs takeover"
                 );
             }
-            thread::sleep(LOOK_AGAIN);
+            thread::sleep(POLL_INTERVAL);
         }
         Ok(())
     }
 
     fn node_timeout(&self) -> Duration {
-        let ask = || self.login.open()?.ask(&["CONFIG", "GET", "cluster-node-timeout"]);
+        let ask = || self.login.open()?.request(&["CONFIG", "GET", "cluster-node-timeout"]);
         let ms = ask().ok().and_then(|reply| reply.as_array()?.get(1)?.as_str()?.parse().ok());
         Duration::from_millis(ms.unwrap_or(15_000))
     }

@@ -5,7 +5,7 @@ use std::path::PathBuf;
 use clap::{Args, Subcommand};
 use slotscope_core::config::Version;
 
-use crate::processes::{action::ProcessAction, login::USUAL_FOLDER};
+use crate::processes::{action::ProcessAction, login::DEFAULT_CLUSTER_DIR};
 
 pub(crate) const EXAMPLES: &str = "\
 Examples:
@@ -33,7 +33,7 @@ pub(crate) struct ClusterArgs {
     #[command(subcommand)]
     pub action: Action,
     /// The folder that holds a subfolder for each node.
-    #[arg(long, value_name = "DIR", default_value = USUAL_FOLDER, global = true)]
+    #[arg(long, value_name = "DIR", default_value = DEFAULT_CLUSTER_DIR, global = true)]
     pub dir: PathBuf,
     /// Port of the first node; the others follow [default: 7000, or all nodes of the folder].
     #[arg(long, global = true, value_parser = clap::value_parser!(u16).range(1..))]

@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 use anyhow::{Context as _, bail};
 use slotscope_core::client::Value;
 
-use crate::{client::connection::Connection, processes::instance::Instance, terminal::say};
+use crate::{client::connection::Connection, processes::instance::Instance, terminal::print_line};
 
 const DIRECTIVE: &str = "slotscope-cut";
 
@@ -35,8 +35,8 @@ pub(super) fn cut(nodes: &[Instance], ports: &[u16]) -> anyhow::Result<()> {
         }
     }
     let names: Vec<String> = others.iter().map(u16::to_string).collect();
-    say(&format!("{first} and {}: nothing passes any more", names.join(", ")));
-    say("`slotscope create-cluster heal` repairs all links.");
+    print_line(&format!("{first} and {}: nothing passes any more", names.join(", ")));
+    print_line("`slotscope create-cluster heal` repairs all links.");
     Ok(())
 }
 
@@ -45,14 +45,14 @@ pub(super) fn heal(nodes: &[Instance]) -> anyhow::Result<()> {
     for node in nodes {
         set_blocked_ports(&mut open(node)?, "")?;
     }
-    say("All links work again.");
+    print_line("All links work again.");
     Ok(())
 }
 
 /// Adds ports to those that a node cannot reach.
 fn block_ports(node: &Instance, others: &BTreeSet<u16>) -> anyhow::Result<()> {
     let mut connection = open(node)?;
-    let reply = connection.ask(&["CONFIG", "GET", DIRECTIVE])?;
+    let reply = connection.request(&["CONFIG", "GET", DIRECTIVE])?;
     let before = match &reply {
         Value::Array(pair) => pair.get(1).and_then(Value::as_str).unwrap_or_default(),
         _ => "",
@@ -64,11 +64,11 @@ fn block_ports(node: &Instance, others: &BTreeSet<u16>) -> anyhow::Result<()> {
 }
 
 fn open(node: &Instance) -> anyhow::Result<Connection> {
-    node.door().open().with_context(|| format!("{} does not answer", node.port))
+    node.login().open().with_context(|| format!("{} does not answer", node.port))
 }
 
 fn set_blocked_ports(node: &mut Connection, ports: &str) -> anyhow::Result<()> {
-    let reply = node.ask(&["CONFIG", "SET", DIRECTIVE, ports])?;
+    let reply = node.request(&["CONFIG", "SET", DIRECTIVE, ports])?;
     if let Some(error) = reply.as_error() {
         bail!("{error}");
     }

@@ -20,7 +20,7 @@ use crate::{
     lang::t,
     platform::net::is_free,
     processes::{self, instance::Instance, labels::list_ports},
-    terminal::say,
+    terminal::print_line,
 };
 
 /// Removes a node. A master gives its slots to the others first.
@@ -43,13 +43,13 @@ pub(super) fn remove(args: &ClusterArgs, port: u16) -> anyhow::Result<()> {
     processes::stop(std::slice::from_ref(&instance))?;
     forget(&mut members, &line)?;
     clean(&instance)?;
-    say(&t!("cluster-remove-done", port));
+    print_line(&t!("cluster-remove-done", port));
     for replica in replicas
         .into_iter()
         .filter(|replica| members.at(*replica).is_ok_and(|node| node.is_replica()))
     {
         let remove = command_line(args, "remove");
-        say(&t!("cluster-remove-replica-moved", replica, remove));
+        print_line(&t!("cluster-remove-replica-moved", replica, remove));
     }
     Ok(())
 }
@@ -80,12 +80,12 @@ pub(super) fn replace(
     wait_for_failover(&mut members, &line)?;
     forget(&mut members, &line)?;
     clean(&instance)?;
-    say(&t!("cluster-replace-forgotten", port));
+    print_line(&t!("cluster-replace-forgotten", port));
     let own = members.owners().find(|master| Some(master.id) == line.master).cloned();
     let master = own.map_or_else(|| members.master_with_fewest_replicas(), Ok)?;
     add_replica(&mut members, &instance, &master, program.as_ref())?;
     let status = command_line(args, "status");
-    say(&t!("cluster-next-step", status));
+    print_line(&t!("cluster-next-step", status));
     Ok(())
 }
 
@@ -108,7 +108,7 @@ fn drain_slots(members: &mut Members<'_>, line: &NodeLine) -> anyhow::Result<()>
     for (index, other) in others.iter().enumerate() {
         let (count, to) = (remaining / (others.len() - index), other.endpoint.port);
         if count > 0 {
-            say(&t!("cluster-moving-slots", count, to));
+            print_line(&t!("cluster-moving-slots", count, to));
             let moved = members.move_slots(count, &line.id.to_string(), other);
             // The replicas leave with the last slot. Valkey 9.1 then answers NOREPLICAS to a
             // command that is no longer needed.
@@ -145,7 +145,7 @@ fn wait_for_failover(members: &mut Members<'_>, line: &NodeLine) -> anyhow::Resu
     let obstacles =
         |members: &Members<'_>| failover_blockers(&members.statuses, &rows(&members.statuses));
     if obstacles(members).is_empty() {
-        say(&t!("cluster-remove-awaiting-failover"));
+        print_line(&t!("cluster-remove-awaiting-failover"));
         let timeout_message = t!("cluster-remove-no-failover");
         members.wait_until(&timeout_message, |members| {
             !depends(members) || !obstacles(members).is_empty()
@@ -182,7 +182,7 @@ fn forget(members: &mut Members<'_>, line: &NodeLine) -> anyhow::Result<()> {
     let absent = list_ports(members.unreachable_ports().filter(|silent| *silent != port));
     if !absent.is_empty() {
         let call = command_line(members.args, "call");
-        say(&t!("cluster-remove-forget-incomplete", ports = absent, call, id));
+        print_line(&t!("cluster-remove-forget-incomplete", ports = absent, call, id));
     }
     members.refresh()
 }
@@ -192,7 +192,7 @@ fn clean(instance: &Instance) -> anyhow::Result<()> {
     if instance.folder.exists() {
         let (kept, folder) = (instance.clean()?.join(", "), instance.folder.display());
         if !kept.is_empty() {
-            say(&t!("cluster-remove-files-kept", folder, files = kept));
+            print_line(&t!("cluster-remove-files-kept", folder, files = kept));
         }
     }
     Ok(())

@@ -16,10 +16,10 @@ use crate::{
     platform::net,
     processes::{
         self, Failures,
-        instance::{Instance, Kind, LIKE_DIRECTIVE, LOG, PID},
+        instance::{Instance, Kind, LIKE_DIRECTIVE, LOG_FILE, PID_FILE},
         ownership::DataSource,
     },
-    terminal::say,
+    terminal::print_line,
 };
 
 /// The bus port is the client port plus this.
@@ -37,7 +37,7 @@ pub(super) fn start(args: &ClusterArgs, options: &StartArgs) -> anyhow::Result<(
     let is_old =
         |instance: &&Instance| instance.conf().is_none() && instance.data() == DataSource::Snapshot;
     if instances.iter().filter(is_old).any(|instance| instance.pid().is_none()) {
-        say(
+        print_line(
             "An earlier release made these servers. They keep their keys, and get a redis.conf and an append \
              only file.",
         );
@@ -54,21 +54,21 @@ pub(super) fn start(args: &ClusterArgs, options: &StartArgs) -> anyhow::Result<(
     if members > 0 {
         // Include stopped nodes: the others may be unable to recover without one of them.
         wait_until_ready(args, &Instance::all(&args.dir)?);
-        join_advice(&all).iter().for_each(|line| say(line));
+        join_advice(&all).iter().for_each(|line| print_line(line));
     }
     if !failures.ports().is_empty() {
         // The replica may have been running before this command.
         let all = survey_with_foreign(&Instance::all(&args.dir)?, 0);
         let advice =
             failures.ports().iter().filter_map(|port| newer_replica::recovery_advice(*port, &all));
-        advice.for_each(|line| say(&line));
+        advice.for_each(|line| print_line(&line));
     }
     let others = existing
         .iter()
         .filter(|instance| !instances.contains(instance) && instance.pid().is_none());
     let others: Vec<String> = others.map(|instance| instance.port.to_string()).collect();
     if !others.is_empty() {
-        say(&format!(
+        print_line(&format!(
             "Not started: {}. `slotscope create-cluster start` without `--port` and `--nodes` starts all of \
              the folder.",
             others.join(", ")
@@ -85,7 +85,7 @@ pub(super) fn start(args: &ClusterArgs, options: &StartArgs) -> anyhow::Result<(
         }
         _ => command_line(args, "create"),
     };
-    say(&format!("Next: {next_step}"));
+    print_line(&format!("Next: {next_step}"));
     Ok(())
 }
 
@@ -171,7 +171,7 @@ pub(super) fn configure(
 ) -> anyhow::Result<()> {
     let default = format!(
         "port {}\nbind 127.0.0.1\ncluster-enabled yes\ncluster-config-file nodes.conf\n\
-         cluster-node-timeout 2000\nappendonly yes\nrepl-diskless-sync-delay 0\nlogfile {LOG}\npidfile {PID}\n",
+         cluster-node-timeout 2000\nappendonly yes\nrepl-diskless-sync-delay 0\nlogfile {LOG_FILE}\npidfile {PID_FILE}\n",
         instance.port
     );
     let changes = [
@@ -184,7 +184,7 @@ pub(super) fn configure(
     }
     if instance.data() == DataSource::SnapshotWithStaleAof {
         instance.archive_aof()?;
-        say(&format!(
+        print_line(&format!(
             "{}: the last server here kept no append only file (an earlier release keeps none), so its snapshot is \
              newer. The old file is kept beside it.",
             instance.port

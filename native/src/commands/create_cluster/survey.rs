@@ -8,7 +8,7 @@ use slotscope_core::{
 };
 
 use crate::{
-    client::connection::{Connection, here},
+    client::connection::{Connection, localhost},
     processes::{
         instance::Instance,
         login::{Login, field, is_loading},
@@ -72,10 +72,10 @@ impl NodeReply {
 /// Queries the instances whose processes are running.
 pub(super) fn survey(instances: &[Instance]) -> Vec<NodeStatus> {
     let check = |instance: &Instance| match instance.process() {
-        Process::Runs(_) => node_status(instance.port, instance.door().open()),
+        Process::Running(_) => node_status(instance.port, instance.login().open()),
         // Querying a paused process would block.
         Process::Paused(_) => NodeStatus { port: instance.port, state: State::Paused, reply: None },
-        Process::Gone => NodeStatus { port: instance.port, state: State::Down, reply: None },
+        Process::NotRunning => NodeStatus { port: instance.port, state: State::Down, reply: None },
     };
     instances.iter().map(check).collect()
 }
@@ -86,7 +86,7 @@ pub(super) fn survey_with_foreign(instances: &[Instance], first: u16) -> Vec<Nod
     if instances.is_empty() {
         let ports = first..first.saturating_add(SHEET_PORTS);
         let mut nodes: Vec<NodeStatus> =
-            ports.map(|port| foreign_status(port, &Login::at(here(port)))).collect();
+            ports.map(|port| foreign_status(port, &Login::for_addr(localhost(port)))).collect();
         let replies = nodes.iter().filter_map(|node| node.reply.as_ref());
         let known: BTreeSet<u16> =
             replies.flat_map(|reply| &reply.lines).map(|line| line.endpoint.port).collect();
@@ -96,7 +96,7 @@ pub(super) fn survey_with_foreign(instances: &[Instance], first: u16) -> Vec<Nod
     }
     let managed = survey(instances).into_iter().zip(instances);
     let check = |(node, instance): (NodeStatus, &Instance)| match node.state {
-        State::Down => foreign_status(node.port, &instance.door()),
+        State::Down => foreign_status(node.port, &instance.login()),
         _ => node,
     };
     managed.map(check).collect()
@@ -104,7 +104,7 @@ pub(super) fn survey_with_foreign(instances: &[Instance], first: u16) -> Vec<Nod
 
 /// Queries a server whose process is unknown.
 fn foreign_status(port: u16, login: &Login) -> NodeStatus {
-    match login.open_within(FOREIGN_TIMEOUT) {
+    match login.open_with_timeout(FOREIGN_TIMEOUT) {
         Ok(node) => node_status(port, Ok(node)),
         Err(error) if error.kind() == io::ErrorKind::TimedOut => node_status(port, Err(error)),
         Err(_) => NodeStatus { port, state: State::Down, reply: None },
@@ -120,7 +120,7 @@ fn node_status(port: u16, node: io::Result<Connection>) -> NodeStatus {
 
 /// Queries a node. The error is the state that prevents a reply.
 fn query(mut node: Connection) -> Result<NodeReply, State> {
-    let mut ask = |command: &[&str]| match node.ask(command) {
+    let mut ask = |command: &[&str]| match node.request(command) {
         Err(_) => Err(State::NoAnswer),
         Ok(reply) if is_loading(&reply) => Err(State::Loading),
         Ok(reply) if wants_password(&reply) => Err(State::NeedsPassword),

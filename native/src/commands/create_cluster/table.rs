@@ -17,7 +17,7 @@ use super::{
 use crate::{
     lang::t,
     processes::{labels::list_ports, login::PASSWORD_VAR},
-    terminal::columns,
+    terminal::format_columns,
 };
 
 /// Explains slots and epochs to beginners.
@@ -49,7 +49,7 @@ pub(super) fn table(nodes: &[NodeStatus]) -> String {
             row::health_label(row),
         ]
     }));
-    columns(&lines) + &summary(nodes)
+    format_columns(&lines) + &summary(nodes)
 }
 
 /// The state of the cluster, and a line for each problem.
@@ -265,9 +265,9 @@ mod tests {
              Slot 5 is half moved. If nobody is moving it any more, run `slotscope cli --cluster fix \
              127.0.0.1:7000`. By hand: slotscope repairs close-slot\n"
         );
-        Lang::Zh.speak();
+        Lang::Zh.set_current();
         let text = table(&nodes);
-        Lang::En.speak();
+        Lang::En.set_current();
         assert!(
             text.starts_with(
                 "节点  进程    角色         槽         纪元  键数  其他节点的看法\n\

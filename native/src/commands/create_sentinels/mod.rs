@@ -27,7 +27,7 @@ use crate::{
         watch::watch,
     },
     shell::Shell,
-    terminal::{print, say},
+    terminal::{print, print_line},
 };
 
 /// The name under which the sentinels monitor the master.
@@ -59,7 +59,7 @@ fn run_process_action(args: &SentinelsArgs, action: &ProcessAction) -> anyhow::R
             processes::kill(&selected)?;
             let ports: Vec<String> = ports.iter().map(u16::to_string).collect();
             let restart = command_line(args, &format!("restart {}", ports.join(" ")));
-            say(&format!("Next: {}, then {restart}", command_line(args, "watch")));
+            print_line(&format!("Next: {}, then {restart}", command_line(args, "watch")));
             Ok(())
         }
         ProcessAction::Pause(Targets { ports }) => {
@@ -84,7 +84,7 @@ fn run_process_action(args: &SentinelsArgs, action: &ProcessAction) -> anyhow::R
 fn command_line(args: &SentinelsArgs, action: &str) -> String {
     let mut line = format!("slotscope create-sentinels {action}");
     if args.dir.as_os_str() != DEFAULT_DIR {
-        line.push_str(&format!(" --dir {}", Shell::here().quote(&args.dir)));
+        line.push_str(&format!(" --dir {}", Shell::detect().quote(&args.dir)));
     }
     line
 }

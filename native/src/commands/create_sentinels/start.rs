@@ -12,9 +12,9 @@ use super::{
 use crate::{
     processes::{
         self,
-        instance::{Instance, Kind, LOG, LOOK_AGAIN, PID},
+        instance::{Instance, Kind, LOG_FILE, PID_FILE, POLL_INTERVAL},
     },
-    terminal::say,
+    terminal::print_line,
 };
 
 /// The distance from server ports to sentinel ports: 6379 and 26379.
@@ -62,9 +62,12 @@ pub(super) fn start(args: &SentinelsArgs, options: &StartArgs) -> anyhow::Result
         .into_result()?;
     let all = [servers, monitors].concat();
     if !wait_until(&all, |statuses| statuses.iter().all(|one| knows_all(one, all.len()))) {
-        say(&format!("They do not all know each other yet: {}", command_line(args, "status")));
+        print_line(&format!(
+            "They do not all know each other yet: {}",
+            command_line(args, "status")
+        ));
     }
-    say(&format!("Next: {}", command_line(args, "watch")));
+    print_line(&format!("Next: {}", command_line(args, "watch")));
     Ok(())
 }
 
@@ -75,7 +78,7 @@ fn wait_until(instances: &[Instance], condition: impl Fn(&[InstanceStatus]) -> b
         if started_at.elapsed() > READY_TIMEOUT {
             return false;
         }
-        std::thread::sleep(LOOK_AGAIN);
+        std::thread::sleep(POLL_INTERVAL);
     }
     true
 }
@@ -98,7 +101,7 @@ fn knows_all(node: &InstanceStatus, count: usize) -> bool {
 
 fn configure_server(instance: &Instance, plan: &Plan, options: &StartArgs) -> anyhow::Result<()> {
     let mut default = format!(
-        "port {}\nbind 127.0.0.1\nappendonly yes\nrepl-diskless-sync-delay 0\nlogfile {LOG}\npidfile {PID}\n",
+        "port {}\nbind 127.0.0.1\nappendonly yes\nrepl-diskless-sync-delay 0\nlogfile {LOG_FILE}\npidfile {PID_FILE}\n",
         instance.port
     );
     if instance.port != plan.master {
@@ -109,7 +112,7 @@ fn configure_server(instance: &Instance, plan: &Plan, options: &StartArgs) -> an
 
 fn configure_sentinel(instance: &Instance, plan: &Plan, options: &StartArgs) -> anyhow::Result<()> {
     let default = format!(
-        "port {}\nbind 127.0.0.1\nlogfile {LOG}\npidfile {PID}\n\
+        "port {}\nbind 127.0.0.1\nlogfile {LOG_FILE}\npidfile {PID_FILE}\n\
          sentinel monitor {MASTER_NAME} 127.0.0.1 {} {}\nsentinel down-after-milliseconds {MASTER_NAME} 5000\n\
          sentinel failover-timeout {MASTER_NAME} 10000\n",
         instance.port, plan.master, plan.quorum

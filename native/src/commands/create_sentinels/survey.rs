@@ -53,15 +53,15 @@ pub(super) fn survey(instances: &[Instance]) -> Vec<InstanceStatus> {
             Kind::Sentinel => query_sentinel(instance).map(Reply::Sentinel),
         };
         // A frozen process would keep us waiting.
-        let reply = matches!(process, Process::Runs(_)).then(|| ask().ok()).flatten();
+        let reply = matches!(process, Process::Running(_)).then(|| ask().ok()).flatten();
         InstanceStatus { port: instance.port, kind, process, reply }
     };
     instances.iter().map(check).collect()
 }
 
 fn query_server(instance: &Instance) -> anyhow::Result<Server> {
-    let mut connection = instance.door().open()?;
-    let info = connection.ask(&["INFO", "replication"])?;
+    let mut connection = instance.login().open()?;
+    let info = connection.request(&["INFO", "replication"])?;
     let info = info.as_str().context("an answer without text")?;
     let field = |name: &str| {
         let mut fields = info.lines().filter_map(|line| line.trim().split_once(':'));
@@ -70,13 +70,13 @@ fn query_server(instance: &Instance) -> anyhow::Result<Server> {
     Ok(Server {
         master: field("master_port").and_then(|port| port.parse().ok()),
         has_link: field("master_link_status") == Some("up"),
-        keys: connection.ask(&["DBSIZE"])?.as_int().unwrap_or(0),
+        keys: connection.request(&["DBSIZE"])?.as_int().unwrap_or(0),
     })
 }
 
 fn query_sentinel(instance: &Instance) -> anyhow::Result<Sentinel> {
-    let mut connection = instance.door().open()?;
-    let mut ask = |subcommand: &str| connection.ask(&["SENTINEL", subcommand, MASTER_NAME]);
+    let mut connection = instance.login().open()?;
+    let mut ask = |subcommand: &str| connection.request(&["SENTINEL", subcommand, MASTER_NAME]);
     let address = ask("GET-MASTER-ADDR-BY-NAME")?;
     let master = address.as_array().and_then(|address| address.get(1)?.as_str()?.parse().ok());
     let mut flags = BTreeMap::from_iter(port_and_flags(&ask("MASTER")?));

@@ -15,7 +15,7 @@ use crate::{
         labels::{self, Row, UNKNOWN},
         ownership::Process,
     },
-    terminal::columns,
+    terminal::format_columns,
 };
 
 /// The table that `status` and `watch` show.
@@ -41,7 +41,7 @@ pub(super) fn table(nodes: &[InstanceStatus]) -> String {
             health_label(row),
         ]
     }));
-    columns(&lines) + &summary(nodes)
+    format_columns(&lines) + &summary(nodes)
 }
 
 /// A row for each instance.
@@ -54,10 +54,10 @@ pub(super) fn rows(nodes: &[InstanceStatus]) -> Vec<Row> {
         Row {
             who: node.port,
             presence: match (node.process, &node.reply) {
-                (Process::Runs(_), Some(_)) => Presence::Runs,
-                (Process::Runs(_), None) => Presence::Silent,
+                (Process::Running(_), Some(_)) => Presence::Runs,
+                (Process::Running(_), None) => Presence::Silent,
                 (Process::Paused(_), _) => Presence::Paused,
-                (Process::Gone, _) => Presence::Down,
+                (Process::NotRunning, _) => Presence::Down,
             },
             role: role(node, &sentinels),
             lacks_link: matches!(&node.reply, Some(Reply::Server(view)) if view.master.is_some() && !view.has_link),
@@ -197,11 +197,11 @@ mod tests {
 
     fn status(port: u16, reply: Option<Reply>) -> InstanceStatus {
         let kind = if port > 20_000 { Kind::Sentinel } else { Kind::Server };
-        let runs = Process::Runs(crate::platform::process::Pid::new(1).unwrap());
+        let runs = Process::Running(crate::platform::process::Pid::new(1).unwrap());
         InstanceStatus {
             port,
             kind,
-            process: if reply.is_some() { runs } else { Process::Gone },
+            process: if reply.is_some() { runs } else { Process::NotRunning },
             reply,
         }
     }
@@ -234,9 +234,9 @@ mod tests {
              Applications that ask a sentinel are still sent to 6379, which does not answer.\n\
              1 of 2 sentinels answer: a failover needs the votes of 2, so there will be none.\n"
         );
-        Lang::Zh.speak();
+        Lang::Zh.set_current();
         let text = table(&nodes).replace("ODOWN", "");
-        Lang::En.speak();
+        Lang::En.set_current();
         assert!(!text.contains(|sign: char| sign.is_ascii_alphabetic()), "{text}");
     }
 

@@ -16,12 +16,12 @@ use std::{
 
 use anyhow::{Context as _, Result, bail, ensure};
 use clap::Args;
-use slotscope_tutorial::drill::{Drill, Folder, Messages, Variant, of_month, pasted_outage};
+use slotscope_tutorial::drill::{Drill, Folder, Messages, Variant, monthly_drill, pasted_outage};
 
 pub(crate) use self::real::tool;
 use crate::{
     lang::Lang,
-    terminal::{columns, print, say},
+    terminal::{format_columns, print, print_line},
 };
 
 pub(crate) const EXAMPLES: &str = "\
@@ -86,19 +86,19 @@ struct RealArgs {
 }
 
 pub(crate) fn run(args: &DrillArgs) -> Result<()> {
-    let messages = Messages(args.lang.unwrap_or_else(Lang::here).listed());
+    let messages = Messages(args.lang.unwrap_or_else(Lang::detect).to_tutorial());
     let drill = match (&args.own, &args.name) {
         (Some(file), _) => load_outage(args, file, messages)?,
         (None, Some(name)) => {
             let (folder, variant) = select_drill(args, name, messages)?;
-            Drill::read(&folder, &variant, messages.0)?
+            Drill::load(&folder, &variant, messages.0)?
         }
         (None, None) => return list(messages),
     };
     if !args.simulated && args.own.is_none() {
         match real::unsupported_reason(&drill.script) {
             None => return real::play(drill, &args.real, args.post_mortem),
-            Some(reason) => say(&messages.say(reason)),
+            Some(reason) => print_line(&messages.text(reason)),
         }
     }
     simulated::play(drill, args.post_mortem)
@@ -106,9 +106,9 @@ pub(crate) fn run(args: &DrillArgs) -> Result<()> {
 
 fn list(messages: Messages) -> Result<()> {
     let headings = ["drill", "level", "minutes", "lessons", "runs-on", "alert"];
-    let mut rows = vec![headings.map(|name| messages.say(&format!("list-head.{name}"))).to_vec()];
-    for folder in Folder::shelf() {
-        let Drill { script, story, .. } = Drill::read(&folder, &Variant::default(), messages.0)?;
+    let mut rows = vec![headings.map(|name| messages.text(&format!("list-head.{name}"))).to_vec()];
+    for folder in Folder::built_in() {
+        let Drill { script, story, .. } = Drill::load(&folder, &Variant::default(), messages.0)?;
         let runs_on = if real::unsupported_reason(&script).is_none() {
             "list-real"
         } else {
@@ -122,37 +122,37 @@ fn list(messages: Messages) -> Result<()> {
             level,
             minutes,
             lessons.join(" "),
-            messages.say(runs_on),
+            messages.text(runs_on),
             story.alert,
         ]);
     }
-    print(&columns(&rows));
-    say(&format!("\n{}\n{}", messages.say("list-foot"), messages.say("list-programs")));
+    print(&format_columns(&rows));
+    print_line(&format!("\n{}\n{}", messages.text("list-foot"), messages.text("list-programs")));
     Ok(())
 }
 
 fn select_drill(args: &DrillArgs, name: &str, messages: Messages) -> Result<(Folder, Variant)> {
     let today = jiff::Zoned::now();
-    let month = || of_month(today.year().unsigned_abs(), today.month().unsigned_abs());
+    let month = || monthly_drill(today.year().unsigned_abs(), today.month().unsigned_abs());
     let built_in = if name == "month" {
         month()
     } else {
-        Folder::named(name).map(|folder| (folder, Variant::default()))
+        Folder::find(name).map(|folder| (folder, Variant::default()))
     };
     let (folder, mut variant) = match built_in {
         Some(built_in) => built_in,
         None if Path::new(name).is_dir() => (read_folder(Path::new(name))?, Variant::default()),
-        None => bail!(messages.with("no-such-name", &[("name", &name)])),
+        None => bail!(messages.format("no-such-name", &[("name", &name)])),
     };
     if let Some(twist) = &args.twist {
         // A number does not give the cause away.
-        let twists = Drill::read(&folder, &Variant::default(), messages.0)?.script.twists;
+        let twists = Drill::load(&folder, &Variant::default(), messages.0)?.script.twists;
         let by_number = twist.parse().ok().and_then(|n: usize| twists.get(n.checked_sub(1)?));
         let found = by_number.or_else(|| twists.iter().find(|known| *known == twist));
         let id = if twists.is_empty() { "no-twists" } else { "no-such-twist" };
         ensure!(
             found.is_some() || twist == "0",
-            messages.with(id, &[("name", twist), ("n", &twists.len())])
+            messages.format(id, &[("name", twist), ("n", &twists.len())])
         );
         variant.twist = found.cloned();
     }
@@ -188,14 +188,14 @@ fn read_text(file: &Path) -> Result<String> {
 fn load_outage(args: &DrillArgs, file: &Path, messages: Messages) -> Result<Drill> {
     let nodes = read_text(file)?;
     let (servers, remarks) = pasted_outage::servers(&nodes, messages.0)?;
-    remarks.iter().for_each(|remark| say(remark));
+    remarks.iter().for_each(|remark| print_line(remark));
     let label = |server: &pasted_outage::Candidate| {
         if server.name.is_empty() { server.port.to_string() } else { server.name.clone() }
     };
     let known =
         || format!("--died takes: {}", servers.iter().map(label).collect::<Vec<_>>().join(","));
     let ports = |name: &String| {
-        let mut found = pasted_outage::named(&nodes, name, messages.0)?;
+        let mut found = pasted_outage::find_servers(&nodes, name, messages.0)?;
         if found.is_empty() {
             // If the ports alone identify the servers, any host name is accepted.
             let has_port = |server: &&pasted_outage::Candidate| {
@@ -216,6 +216,6 @@ fn load_outage(args: &DrillArgs, file: &Path, messages: Messages) -> Result<Dril
         .map(ports)
         .collect::<Result<Vec<_>>>()?
         .concat();
-    let outage = pasted_outage::Outage { nodes, died, is_for_good: args.for_good };
+    let outage = pasted_outage::Outage { nodes, died, is_permanent: args.for_good };
     Ok(pasted_outage::drill(&outage, messages.0)?)
 }

@@ -8,20 +8,20 @@ use std::{
 
 use anyhow::Result;
 use rustyline::{DefaultEditor, error::ReadlineError};
-use slotscope_tutorial::drill::{Debrief, Drill, DrillSession, Prompt, Step, clock};
+use slotscope_tutorial::drill::{Debrief, Drill, DrillSession, Prompt, Step, format_clock};
 
 use super::output::{link, print_alert, print_effects, print_next_steps, print_verdict};
-use crate::terminal::{print, say};
+use crate::terminal::{print, print_line};
 
 pub(super) fn play(drill: Drill, wants_post_mortem: bool) -> Result<()> {
-    let messages = drill.words;
-    let mut session = DrillSession::begin(Rc::new(drill))?;
+    let messages = drill.messages;
+    let mut session = DrillSession::start(Rc::new(drill))?;
     print_alert(session.drill());
-    say(&messages.say("how-simulated"));
+    print_line(&messages.text("how-simulated"));
     let mut editor = io::stdin().is_terminal().then(DefaultEditor::new).transpose()?;
     loop {
-        say("");
-        let prompt = format!("{} {} ", clock(session.now()), session.prompt());
+        print_line("");
+        let prompt = format!("{} {} ", format_clock(session.now()), session.prompt());
         let Some(line) = next_line(editor.as_mut(), &prompt) else { break };
         let step = match (line.trim(), session.prompt()) {
             ("" | "^C" | "clear", Prompt::Shell) => continue,
@@ -33,22 +33,22 @@ pub(super) fn play(drill: Drill, wants_post_mortem: bool) -> Result<()> {
             ("hint", _) => Step::Hint,
             _ => Step::Line(line),
         };
-        match session.take(step) {
+        match session.execute(step) {
             Ok(entry) if entry.step == Step::Hint => {
-                let hint = entry.said.clone();
-                say(&session.drill().say_hint(&hint));
+                let hint = entry.output.clone();
+                print_line(&session.drill().format_hint(&hint));
             }
-            Ok(entry) => entry.said.lines().for_each(say),
-            Err(error) => say(&error.to_string()),
+            Ok(entry) => entry.output.lines().for_each(print_line),
+            Err(error) => print_line(&error.to_string()),
         }
     }
-    let mut debrief = Debrief::of(session);
+    let mut debrief = Debrief::new(session);
     debrief.finish();
     print_verdict(
         debrief.session.drill(),
         &debrief.headline(),
-        &[debrief.own.judgement.sentences(messages), debrief.remarks()].concat(),
-        &debrief.numbers(),
+        &[debrief.outcome.judgement.sentences(messages), debrief.remarks()].concat(),
+        &debrief.impact_rows(),
     );
     print_effects(&debrief);
     let link = link(&debrief);
@@ -67,7 +67,7 @@ fn next_line(editor: Option<&mut DefaultEditor>, prompt: &str) -> Option<String>
             .ok()
             .filter(|read| *read > 0)?;
         let line = String::from_utf8_lossy(&line).trim().to_owned();
-        say(&format!("{prompt}{line}"));
+        print_line(&format!("{prompt}{line}"));
         return Some(line);
     };
     match editor.readline(prompt) {

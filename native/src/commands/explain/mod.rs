@@ -21,7 +21,7 @@ use slotscope_tutorial::diagnose::{
 use self::printer::Printer;
 use crate::{
     lang::{Lang, t},
-    terminal::{complain, print_raw},
+    terminal::{print_error, print_raw},
 };
 
 /// The size of the read buffer.
@@ -60,7 +60,7 @@ is 0 whatever the state is, and 1 if nothing could be read.";
 
 /// Explains files, or standard input.
 pub(crate) fn run(args: &ExplainArgs) -> anyhow::Result<()> {
-    let lang = args.lang.unwrap_or_else(Lang::here);
+    let lang = args.lang.unwrap_or_else(Lang::detect);
     // A file without metadata is reported below, when opening it fails.
     let sizes = args.files.iter().filter_map(|file| fs::metadata(file).ok()).map(|it| it.len());
     if sizes.fold(0, u64::saturating_add) > LIMIT_BYTES {
@@ -76,7 +76,7 @@ pub(crate) fn run(args: &ExplainArgs) -> anyhow::Result<()> {
     }
     if args.files.is_empty() {
         if stdin().is_terminal() {
-            complain(&t!(lang, "explain-prompt"));
+            print_error(&t!(lang, "explain-prompt"));
         }
         // `finish` repeats a refusal.
         let _refused = feed(&mut reader, stdin().lock()).context("cannot read what comes in")?;

@@ -18,7 +18,7 @@ use slotscope_tutorial::{
 use crate::{
     commands::sheets::title,
     lang::{Lang, t},
-    terminal::{columns, escaped},
+    terminal::{escape_controls, format_columns},
 };
 
 /// Longer log lines are truncated.
@@ -68,9 +68,11 @@ impl Printer {
         for answer in &report.also {
             blocks.push(self.answer(answer) + &titles(&answer.repairs));
         }
-        blocks.push(explanation.notes.iter().map(|note| format!("{}\n", escaped(note))).collect());
+        blocks.push(
+            explanation.notes.iter().map(|note| format!("{}\n", escape_controls(note))).collect(),
+        );
         let rows: Vec<Vec<String>> = explanation.servers.iter().map(|row| row.to_vec()).collect();
-        blocks.push(columns(&rows));
+        blocks.push(format_columns(&rows));
         if explanation.fits_lab {
             blocks.push(t!(self.lang, "explain-lab-hint") + "\n");
         }
@@ -86,14 +88,14 @@ impl Printer {
         let mut text = self.sentence(Label::What, &answer.what, "");
         text += &self.sentence(answer.certainty.label(), &answer.why, "");
         for (number, candidate) in (1..).zip(&answer.candidates) {
-            text += &format!("{number:>3}. {}\n", escaped(&candidate.cause));
+            text += &format!("{number:>3}. {}\n", escape_controls(&candidate.cause));
             text += &format!(
                 "     {}{}\n",
                 Label::Check.prefix(self.lang.into()),
-                escaped(&candidate.check)
+                escape_controls(&candidate.check)
             );
         }
-        text + &self.sentence(Label::Advice, &answer.next, &answer.lesson)
+        text + &self.sentence(Label::Advice, &answer.advice, &answer.lesson)
     }
 
     /// A labelled sentence with the lines that show it; nothing if it is empty.
@@ -102,7 +104,7 @@ impl Printer {
             return String::new();
         }
         let (label, words) =
-            (self.paint("1", &label.prefix(self.lang.into())), escaped(&sentence.text));
+            (self.paint("1", &label.prefix(self.lang.into())), escape_controls(&sentence.text));
         let mut text = format!("{label}{words}{}\n", self.lesson_link(lesson));
         for proof in &sentence.proof {
             let location = t!(self.lang, "explain-line-number", n = proof.number);
@@ -124,8 +126,12 @@ impl Printer {
             let cells = [String::new(), entry.at.clone()].into_iter().chain(who);
             cells.chain([entry.text.clone()]).collect()
         });
-        let table = columns(&rows.collect::<Vec<Vec<String>>>());
-        format!("{}\n{}", self.paint("1", &Label::Timeline.text(self.lang.into())), escaped(&table))
+        let table = format_columns(&rows.collect::<Vec<Vec<String>>>());
+        format!(
+            "{}\n{}",
+            self.paint("1", &Label::Timeline.text(self.lang.into())),
+            escape_controls(&table)
+        )
     }
 
     /// Lists each distinct log message.
@@ -150,11 +156,11 @@ impl Printer {
             text.push('\n');
             for group in &report.groups {
                 let code = match group.weight {
-                    Weight::Bad => "31",
-                    Weight::New => "1",
-                    Weight::Step | Weight::Unknown => "0",
+                    Weight::Problem => "31",
+                    Weight::Change => "1",
+                    Weight::Routine | Weight::Unknown => "0",
                 };
-                let words = self.paint(code, &format!("{}{}", times(group), group.words));
+                let words = self.paint(code, &format!("{}{}", times(group), group.explanation));
                 text += &format!("{}  {words}{}\n", group.at, self.lesson_link(&group.lesson));
             }
         }
@@ -172,15 +178,17 @@ impl Printer {
 
     fn group(&self, group: &LineGroup) -> String {
         let at = if group.at.is_empty() { String::new() } else { format!("{} ", group.at) };
-        let mut names: Vec<&str> = group.who.iter().take(NAMED_MAX).map(String::as_str).collect();
-        names.extend((group.who.len() > NAMED_MAX).then_some("…"));
+        let mut names: Vec<&str> =
+            group.servers.iter().take(NAMED_MAX).map(String::as_str).collect();
+        names.extend((group.servers.len() > NAMED_MAX).then_some("…"));
         let who = if names.is_empty() { String::new() } else { format!("[{}] ", names.join(", ")) };
         let line =
             format!("  {at}{}{who}{}\n", times(group), self.paint("2", &truncate(&group.line)));
-        if group.words.is_empty() {
+        if group.explanation.is_empty() {
             return line;
         }
-        let words = self.paint(if group.weight == Weight::Bad { "31" } else { "0" }, &group.words);
+        let words = self
+            .paint(if group.weight == Weight::Problem { "31" } else { "0" }, &group.explanation);
         let mixed = if group.is_mixed {
             format!(" {}", t!(self.lang, "explain-mixed-group"))
         } else {
@@ -213,13 +221,13 @@ impl Printer {
     }
 
     fn paint(&self, code: &str, text: &str) -> String {
-        let text = escaped(text);
+        let text = escape_controls(text);
         if self.in_colour { format!("\x1b[{code}m{text}\x1b[0m") } else { text }
     }
 }
 
 fn times(group: &LineGroup) -> String {
-    if group.times > 1 { format!("{}× ", group.times) } else { String::new() }
+    if group.count > 1 { format!("{}× ", group.count) } else { String::new() }
 }
 
 fn truncate(line: &str) -> String {
@@ -282,7 +290,7 @@ mod tests {
             why: sentence("A guess."),
             certainty: Certainty::Likely,
             candidates: vec![Candidate { cause: "A port.".into(), check: "Try it.".into() }],
-            next: sentence("Repair it."),
+            advice: sentence("Repair it."),
             repairs: repairs.iter().map(ToString::to_string).collect(),
             ..Answer::default()
         };

@@ -10,7 +10,7 @@ use std::{
 
 use anyhow::bail;
 
-use crate::terminal::complain;
+use crate::terminal::print_error;
 
 /// The files that `build.rs` embedded, sorted by name. Compressed files are stored only as gzip, which is a third of
 /// the size and which all browsers accept.
@@ -51,7 +51,7 @@ impl Assets {
             Some(dist) => Self::Folder(dist.clone()),
             None => Self::Embedded,
         };
-        if !assets.has("index.html") {
+        if !assets.contains("index.html") {
             bail!(
                 "this program was built without the page of the lab. In the repository, `cargo lab` \
                  builds it and opens it; `cargo lab-build`, then `cargo build --release` puts it into \
@@ -60,7 +60,7 @@ impl Assets {
         }
         // A package has no source to compare with.
         if option_env!("SLOTSCOPE_SOURCE").is_some_and(|source| !assets.is_built_from(source)) {
-            complain(
+            print_error(
                 "slotscope: this page was made from another source than this program. In the repository, \
                  `cargo lab` builds and starts a pair that matches.",
             );
@@ -78,7 +78,7 @@ impl Assets {
     }
 
     /// Whether there is such a file.
-    pub(crate) fn has(&self, name: &str) -> bool {
+    pub(crate) fn contains(&self, name: &str) -> bool {
         match self {
             Self::Embedded => {
                 self.read(name).or_else(|| self.read(&format!("{name}.gz"))).is_some()
@@ -102,7 +102,7 @@ impl Assets {
     pub(super) fn find(&self, path: &str, accepted: &str) -> Option<Asset> {
         let name = path.trim_start_matches('/');
         let name = if name.is_empty() { "index.html" } else { name };
-        if !self.has(name) {
+        if !self.contains(name) {
             return None;
         }
         let compressed = ENCODINGS
@@ -187,7 +187,7 @@ mod tests {
             fs::write(dir.path().join(name), text).unwrap();
         }
         let assets = Assets::Folder(dir.path().to_owned());
-        assert!(assets.has("index.html"));
+        assert!(assets.contains("index.html"));
         let get = |path: &str, accepted: &str| {
             let asset = assets.find(path, accepted).unwrap();
             (String::from_utf8(asset.bytes.into_owned()).unwrap(), asset.encoding, asset.mime)
@@ -209,7 +209,7 @@ mod tests {
         for path in ["/../secret", "/./../secret", "//etc/passwd", "/", "/nothing", "/.."] {
             assert_eq!(assets.find(path, ""), None, "{path}");
         }
-        assert!(!assets.has("index.html"));
+        assert!(!assets.contains("index.html"));
     }
 
     #[test]

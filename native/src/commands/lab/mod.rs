@@ -16,7 +16,7 @@ pub(crate) use self::assets::Assets;
 use crate::{
     lang::{Lang, t},
     platform,
-    terminal::say,
+    terminal::print_line,
 };
 
 #[derive(Args, Clone, Debug, Default)]
@@ -46,9 +46,9 @@ pub(crate) fn run(args: &LabArgs) -> anyhow::Result<()> {
         let listener = listen(args.port).await?;
         let address = listener.local_addr().context("cannot tell the lab's own address")?;
         let url = format!("http://{address}/");
-        say(&format!("Slotscope lab: {url}"));
+        print_line(&format!("Slotscope lab: {url}"));
         if platform::terminal::has_own_window() {
-            say(&t!(Lang::here(), "lab-keep-window-open"));
+            print_line(&t!(Lang::detect(), "lab-keep-window-open"));
         }
         if !args.no_open {
             open_browser(&url);
@@ -57,7 +57,7 @@ pub(crate) fn run(args: &LabArgs) -> anyhow::Result<()> {
             result = serve::serve(listener, assets) => result.context("the lab's server failed"),
             result = signal::ctrl_c() => {
                 result.context("cannot listen for Ctrl-C")?;
-                say("");
+                print_line("");
                 Ok(())
             }
         }
@@ -83,7 +83,7 @@ async fn listen(requested_port: Option<u16>) -> anyhow::Result<TcpListener> {
 /// Opens `url` in a browser, or tells the user to do so.
 pub(crate) fn open_browser(url: &str) {
     if !platform::open_browser(url) {
-        say(
+        print_line(
             "No browser was found: open this address yourself (from another machine, through `ssh -L`).",
         );
     }

@@ -27,11 +27,11 @@ async fn handle_request(
     uri: Uri,
     headers: HeaderMap,
 ) -> Response {
-    guarded(respond(&assets, &method, uri.path(), &headers))
+    with_security_headers(respond(&assets, &method, uri.path(), &headers))
 }
 
 /// Adds the cache and security headers that every response needs.
-pub(crate) fn guarded(mut response: Response) -> Response {
+pub(crate) fn with_security_headers(mut response: Response) -> Response {
     let headers = [
         // Always revalidate. An unchanged file costs one 304 response.
         (header::CACHE_CONTROL, "no-cache"),
@@ -51,27 +51,36 @@ pub(crate) fn guarded(mut response: Response) -> Response {
 }
 
 fn respond(assets: &Assets, method: &Method, path: &str, headers: &HeaderMap) -> Response {
-    if !is_loopback_host(text(headers, &header::HOST)) {
-        return plain(StatusCode::FORBIDDEN, "The lab answers to names of this machine only.\n");
+    if !is_loopback_host(header_value(headers, &header::HOST)) {
+        return text_response(
+            StatusCode::FORBIDDEN,
+            "The lab answers to names of this machine only.\n",
+        );
     }
-    file(assets, method, path, headers)
+    file_response(assets, method, path, headers)
 }
 
 /// The value of a header, or "" if it is missing or not ASCII.
-pub(crate) fn text<'a>(headers: &'a HeaderMap, name: &header::HeaderName) -> &'a str {
+pub(crate) fn header_value<'a>(headers: &'a HeaderMap, name: &header::HeaderName) -> &'a str {
     headers.get(name).and_then(|value| value.to_str().ok()).unwrap_or("")
 }
 
 /// Serves a file of the page.
-pub(crate) fn file(assets: &Assets, method: &Method, path: &str, headers: &HeaderMap) -> Response {
+pub(crate) fn file_response(
+    assets: &Assets,
+    method: &Method,
+    path: &str,
+    headers: &HeaderMap,
+) -> Response {
     if *method != Method::GET && *method != Method::HEAD {
-        return plain(StatusCode::METHOD_NOT_ALLOWED, "The lab only hands out files.\n");
+        return text_response(StatusCode::METHOD_NOT_ALLOWED, "The lab only hands out files.\n");
     }
-    let Some(asset) = assets.find(path, text(headers, &header::ACCEPT_ENCODING)) else {
-        return plain(StatusCode::NOT_FOUND, "There is no such file in the lab.\n");
+    let Some(asset) = assets.find(path, header_value(headers, &header::ACCEPT_ENCODING)) else {
+        return text_response(StatusCode::NOT_FOUND, "There is no such file in the lab.\n");
     };
-    let is_cached =
-        text(headers, &header::IF_NONE_MATCH).split(',').any(|tag| tag.trim() == asset.etag);
+    let is_cached = header_value(headers, &header::IF_NONE_MATCH)
+        .split(',')
+        .any(|tag| tag.trim() == asset.etag);
     let mut response = Response::builder()
         .header(header::CONTENT_TYPE, asset.mime)
         .header(header::ETAG, asset.etag)
@@ -89,7 +98,7 @@ pub(crate) fn file(assets: &Assets, method: &Method, path: &str, headers: &Heade
     built.unwrap_or_else(|_| StatusCode::INTERNAL_SERVER_ERROR.into_response())
 }
 
-pub(crate) fn plain(status: StatusCode, message: &'static str) -> Response {
+pub(crate) fn text_response(status: StatusCode, message: &'static str) -> Response {
     (status, message).into_response()
 }
 
@@ -110,19 +119,19 @@ fn is_loopback_host(host: &str) -> bool {
 
 /// Whether `Host` is `localhost` or an IP address, and `Origin`, if present, matches it. DNS rebinding needs a domain
 /// name, so it fails this check.
-pub(crate) fn is_ours(headers: &HeaderMap) -> bool {
-    let host = text(headers, &header::HOST);
+pub(crate) fn is_trusted_request(headers: &HeaderMap) -> bool {
+    let host = header_value(headers, &header::HOST);
     let name = host_name(host);
     let is_address = name.eq_ignore_ascii_case("localhost") || name.parse::<IpAddr>().is_ok();
     let is_same_origin = match headers.get(header::ORIGIN) {
-        Some(_) => text(headers, &header::ORIGIN).strip_prefix("http://") == Some(host),
+        Some(_) => header_value(headers, &header::ORIGIN).strip_prefix("http://") == Some(host),
         None => true,
     };
     is_address && is_same_origin
 }
 
 /// A JSON response.
-pub(crate) fn json_of(status: StatusCode, body: &Value) -> Response {
+pub(crate) fn json_response(status: StatusCode, body: &Value) -> Response {
     (status, [(header::CONTENT_TYPE, "application/json")], body.to_string()).into_response()
 }
 

@@ -15,7 +15,7 @@ use slotscope_core::{
 
 use super::cluster::open;
 use crate::client::address::Address;
-use crate::terminal::{complain, print_marked as print};
+use crate::terminal::{print_error, print_marked as print};
 
 /// A node and its address.
 #[derive(Debug)]
@@ -53,7 +53,7 @@ impl Node {
 
 /// Backs up the cluster of `entry`, which the caller has checked.
 pub(super) fn save(entry: Addr, credentials: &Address, folder: &str) -> anyhow::Result<()> {
-    let reply = open(entry, credentials)?.ask(&["CLUSTER", "NODES"])?;
+    let reply = open(entry, credentials)?.request(&["CLUSTER", "NODES"])?;
     let text = reply.as_str().unwrap_or_default();
     let mut nodes = Node::parse_all(text, entry);
     // The entry node comes first.
@@ -76,12 +76,12 @@ pub(super) fn save(entry: Addr, credentials: &Address, folder: &str) -> anyhow::
 /// Asks a master for a snapshot, as a replica does.
 fn fetch(from: Addr, credentials: &Address, file: &Path) -> anyhow::Result<()> {
     let node = open(from, credentials)?;
-    let mut stream = node.hold()?;
+    let mut stream = node.try_clone_stream()?;
     stream.write_all(b"SYNC\r\n")?;
     let mut out =
         File::create(file).with_context(|| format!("Error opening '{}'", file.display()))?;
     let bytes = copy_payload(&mut BufReader::new(stream), &mut out)?;
-    complain(&format!("{bytes} bytes from {from} are in '{}'", file.display()));
+    print_error(&format!("{bytes} bytes from {from} are in '{}'", file.display()));
     Ok(())
 }
 

@@ -13,7 +13,7 @@ use super::backup;
 use crate::client::address::Address;
 use crate::{
     client::{cluster_manager, connection::Connection},
-    terminal::{complain, prompt_password},
+    terminal::{print_error, prompt_password},
 };
 
 /// The reply timeout. A server may be busy this long with MIGRATE.
@@ -42,7 +42,7 @@ pub(super) fn run(args: &[String], credentials: &Address) -> ExitCode {
     let manager = match manager {
         Ok(manager) => manager,
         Err(error) => {
-            complain(&error);
+            print_error(&error);
             return ExitCode::FAILURE;
         }
     };
@@ -56,13 +56,13 @@ pub(super) fn run(args: &[String], credentials: &Address) -> ExitCode {
         if import_source == Some(to) { connect(to) } else { open(to, credentials) }
     };
     let outcome = cluster_manager::run(manager, open_node, read_answer);
-    if let Some((entry, folder)) = backup.filter(|_| outcome.good)
+    if let Some((entry, folder)) = backup.filter(|_| outcome.is_success)
         && let Err(error) = backup::save(entry, credentials, folder)
     {
-        complain(&format!("{error:#}"));
+        print_error(&format!("{error:#}"));
         return ExitCode::FAILURE;
     }
-    if outcome.good { ExitCode::SUCCESS } else { ExitCode::FAILURE }
+    if outcome.is_success { ExitCode::SUCCESS } else { ExitCode::FAILURE }
 }
 
 /// Resolves host names, because the manager needs addresses: `db:7000` becomes `10.0.0.2:7000`.
@@ -107,16 +107,16 @@ fn resolve_host(arg: &str) -> Option<String> {
 }
 
 fn connect(to: Addr) -> io::Result<Connection> {
-    Connection::open(to)?.waiting(Some(REPLY_TIMEOUT))
+    Connection::open(to)?.with_read_timeout(Some(REPLY_TIMEOUT))
 }
 
 pub(super) fn open(to: Addr, credentials: &Address) -> io::Result<Connection> {
     let mut node = connect(to)?;
     if let Some(args) = credentials.auth_command()
-        && let Some(error) = node.ask(&args)?.as_error()
+        && let Some(error) = node.request(&args)?.as_error()
     {
         // Continue: the server may not need a password.
-        complain(&format!("AUTH failed: {error}"));
+        print_error(&format!("AUTH failed: {error}"));
     }
     Ok(node)
 }

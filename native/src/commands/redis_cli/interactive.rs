@@ -63,7 +63,7 @@ fn run_prompt(mut session: Session) -> ExitCode {
             Ok(line) => line,
             Err(ReadlineError::Interrupted | ReadlineError::Eof) => return ExitCode::SUCCESS,
             Err(error) => {
-                crate::terminal::complain(&format!("Error: {error}"));
+                crate::terminal::print_error(&format!("Error: {error}"));
                 return ExitCode::FAILURE;
             }
         };

@@ -29,7 +29,7 @@ use self::{
     output::{Format, Output},
     session::{Failed, Mode, Session},
 };
-use crate::terminal::{complain, say};
+use crate::terminal::{print_error, print_line};
 
 /// The help text. Examples come first, because most readers want a line to type.
 pub(crate) const HELP: &str = "\
@@ -77,16 +77,16 @@ pub(crate) fn run(args: &[String]) -> ExitCode {
     let options = match options::parse(args) {
         Ok(options) => options,
         Err(EarlyExit::Help) => {
-            say("Usage: slotscope cli [OPTIONS] [COMMAND]\n");
-            say(HELP);
+            print_line("Usage: slotscope cli [OPTIONS] [COMMAND]\n");
+            print_line(HELP);
             return ExitCode::SUCCESS;
         }
         Err(EarlyExit::Version) => {
-            say(&version());
+            print_line(&version());
             return ExitCode::SUCCESS;
         }
         Err(EarlyExit::Usage(error)) => {
-            complain(&error);
+            print_error(&error);
             return ExitCode::FAILURE;
         }
     };
@@ -115,7 +115,7 @@ fn run_once(options: &Options, mut session: Session) -> Result<(), Failed> {
         return scan::run(&mut session, options);
     }
     let command = build_command(options).map_err(|error| {
-        complain(&format!("{error:#}"));
+        print_error(&format!("{error:#}"));
         Failed
     })?;
     if docs::is_help(&command) {

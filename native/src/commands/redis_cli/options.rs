@@ -143,7 +143,7 @@ pub(super) fn parse(args: &[String]) -> Result<Options, EarlyExit> {
     }
     options.command = rest.to_vec();
     if warns && options.address.pass.is_some() {
-        crate::terminal::complain(
+        crate::terminal::print_error(
             "Warning: Using a password with '-a' or '-u' option on the command line interface \
              may not be safe.",
         );

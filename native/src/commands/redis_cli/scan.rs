@@ -8,7 +8,7 @@ use super::{
     options::Options,
     session::{Failed, Session},
 };
-use crate::terminal::{complain, print_bytes};
+use crate::terminal::{print_bytes, print_error};
 
 /// Prints one key per line.
 pub(super) fn run(session: &mut Session, options: &Options) -> Result<(), Failed> {
@@ -21,7 +21,7 @@ pub(super) fn run(session: &mut Session, options: &Options) -> Result<(), Failed
         }
         let reply = session.ask(&args)?;
         let Some([next, keys]) = reply.as_array() else {
-            complain(&format!("ERROR: {}", reply.as_str().unwrap_or_default()));
+            print_error(&format!("ERROR: {}", reply.as_str().unwrap_or_default()));
             return Err(Failed);
         };
         let mut text = Vec::new();

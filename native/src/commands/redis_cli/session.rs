@@ -16,7 +16,7 @@ use super::{
 use crate::client::address::Address;
 use crate::{
     client::connection::Connection,
-    terminal::{complain, print, print_bytes},
+    terminal::{print, print_bytes, print_error},
 };
 
 /// A command failed, and the reason has been printed.
@@ -104,12 +104,15 @@ impl Session {
         self.connection = None;
         (self.db, self.transaction) = (0, None);
         let connection = Connection::open_by_name(&self.address.host, self.address.port)
-            .and_then(|connection| connection.waiting(None));
+            .and_then(|connection| connection.with_read_timeout(None));
         match connection {
             Ok(connection) => self.connection = Some(connection),
             Err(error) => {
                 let to = &self.address;
-                complain(&format!("Could not connect to Redis at {to}: {}", io_error_text(&error)));
+                print_error(&format!(
+                    "Could not connect to Redis at {to}: {}",
+                    io_error_text(&error)
+                ));
                 return Err(Failed);
             }
         }
@@ -144,8 +147,8 @@ impl Session {
     /// Sends an internal command, and returns the reply without printing it.
     pub(super) fn ask(&mut self, args: &[String]) -> Result<Value, Failed> {
         let connection = self.connection.as_mut().ok_or(Failed)?;
-        connection.ask(args).map_err(|_| {
-            complain("\nI/O error");
+        connection.request(args).map_err(|_| {
+            print_error("\nI/O error");
             self.connection = None;
             Failed
         })
@@ -155,7 +158,7 @@ impl Session {
         match self.ask(args)?.as_error() {
             None => Ok(()),
             Some(error) => {
-                complain(&format!("{name} failed: {error}"));
+                print_error(&format!("{name} failed: {error}"));
                 Err(Failed)
             }
         }
@@ -197,7 +200,7 @@ impl Session {
         let name = command.first().map(|arg| String::from_utf8_lossy(arg).to_lowercase());
         let name = name.unwrap_or_default();
         let connection = self.connection.as_mut().ok_or(Failed)?;
-        if let Err(error) = connection.say(command) {
+        if let Err(error) = connection.send(command) {
             return self.fail_connection(&error);
         }
         let is_subscribe = matches!(name.as_str(), "subscribe" | "psubscribe" | "ssubscribe");
@@ -226,11 +229,12 @@ impl Session {
 
     /// Prints incoming messages until Ctrl-C or an error.
     fn print_messages(&mut self, command: &[Vec<u8>]) -> Result<Outcome, Failed> {
-        let stream = self.connection.as_ref().and_then(|connection| connection.hold().ok());
+        let stream =
+            self.connection.as_ref().and_then(|connection| connection.try_clone_stream().ok());
         let _guard = self.interrupt.watch(stream);
         loop {
             let Some(connection) = self.connection.as_mut() else { return Err(Failed) };
-            match connection.hear() {
+            match connection.receive() {
                 Ok(reply) => {
                     if let Some(redirect) = self.redirect_in(&reply) {
                         return Ok(Outcome::Redirected(redirect));
@@ -253,7 +257,7 @@ impl Session {
     fn reply(&mut self) -> io::Result<Value> {
         loop {
             let connection = self.connection.as_mut().ok_or(io::ErrorKind::NotConnected)?;
-            match connection.hear()? {
+            match connection.receive()? {
                 Value::Push(items) if self.shows_pushes => {
                     crate::terminal::print_raw(&format_push(items));
                 }
@@ -272,7 +276,7 @@ impl Session {
         if let Some(error) = reply.as_error().filter(|_| self.exits_on_error)
             && self.mode == Mode::OneShot
         {
-            complain(error);
+            print_error(error);
             return Err(Failed);
         }
         // A closed pipe (`| head`) ends a one-shot command.
@@ -282,7 +286,7 @@ impl Session {
 
     fn fail_connection<T>(&mut self, error: &io::Error) -> Result<T, Failed> {
         self.connection = None;
-        complain(&format!("Error: {}", io_error_text(error)));
+        print_error(&format!("Error: {}", io_error_text(error)));
         Err(Failed)
     }
 

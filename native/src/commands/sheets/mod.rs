@@ -34,9 +34,9 @@ use crate::{
         net::{is_airplay_port, is_free},
         process::find_program,
     },
-    processes::login::USUAL_FOLDER,
+    processes::login::DEFAULT_CLUSTER_DIR,
     shell::Shell,
-    terminal::say,
+    terminal::print_line,
 };
 
 /// The steps of a lesson for real servers.
@@ -56,7 +56,7 @@ struct Syntax {
 
 impl Syntax {
     fn new(shell: Option<Shell>) -> Self {
-        Self { programs: Programs::detect(), shell: shell.unwrap_or_else(Shell::here) }
+        Self { programs: Programs::detect(), shell: shell.unwrap_or_else(Shell::detect) }
     }
 
     fn line(self, command: &str) -> String {
@@ -103,14 +103,14 @@ impl Sheet {
 /// The title of a lesson.
 pub(crate) fn title(lesson: &str, lang: Lang) -> &'static str {
     let find = |wanted: &str| TITLES.iter().find(|(id, lang, _)| (*id, *lang) == (lesson, wanted));
-    find(lang.tag())
+    find(lang.id())
         .or_else(|| find(slotscope_tutorial::Lang::FIRST.id()))
         .map_or("", |(.., title)| title)
 }
 
 /// Prints a sheet, or the list of them.
 pub(crate) fn run(args: &SheetArgs) -> anyhow::Result<()> {
-    let lang = args.lang.unwrap_or_else(Lang::here);
+    let lang = args.lang.unwrap_or_else(Lang::detect);
     let Some(lesson) = &args.lesson else {
         list(lang, args.port);
         return Ok(());
@@ -119,27 +119,27 @@ pub(crate) fn run(args: &SheetArgs) -> anyhow::Result<()> {
     let (title, ports) = (sheet.title(lang), Ports::new(sheet, args.port));
     let option = ports.option();
     let number = sheet.id;
-    say(&format!("{}\n", t!(lang, "sheet-heading", number, title)));
-    say(&t!(lang, "sheet-instructions"));
+    print_line(&format!("{}\n", t!(lang, "sheet-heading", number, title)));
+    print_line(&t!(lang, "sheet-instructions"));
     let syntax = Syntax::new(args.shell);
     print_setup(syntax, lang);
-    let language = args.lang.map(|lang| format!(" --lang {}", lang.tag())).unwrap_or_default();
+    let language = args.lang.map(|lang| format!(" --lang {}", lang.id())).unwrap_or_default();
     let verify = format!("slotscope verify {}{option}{language}", sheet.id);
-    say(&format!("\n{}", t!(lang, "sheet-verify-hint", verify)));
+    print_line(&format!("\n{}", t!(lang, "sheet-verify-hint", verify)));
     if !sheet.has_sentinels() {
-        say(&t!(lang, "sheet-watch-hint", option));
+        print_line(&t!(lang, "sheet-watch-hint", option));
     }
-    if [&ports.first.to_string(), USUAL_FOLDER].iter().any(|name| Path::new(name).exists())
+    if [&ports.first.to_string(), DEFAULT_CLUSTER_DIR].iter().any(|name| Path::new(name).exists())
         || Ports::in_folder(sheet, Path::new(".")).is_some_and(|old| old != ports)
     {
-        say(&format!("\n{}", t!(lang, "sheet-folder-in-use")));
+        print_line(&format!("\n{}", t!(lang, "sheet-folder-in-use")));
     }
     warn_of_taken_ports(sheet, ports, lang);
     let steps = StudentSheet::new(sheet, ports, lang).steps;
     for (n, step) in (1..).zip(&steps) {
         if n == steps.len() {
             let prompt = t!(lang, "sheet-verify-prompt");
-            say(&format!("\n    {prompt}\n    $ {verify}"));
+            print_line(&format!("\n    {prompt}\n    $ {verify}"));
         }
         print_step(n, step, syntax);
     }
@@ -149,26 +149,26 @@ pub(crate) fn run(args: &SheetArgs) -> anyhow::Result<()> {
 /// Prints which programs and shell the lines are for, and how to add `slotscope` to the PATH.
 fn print_setup(syntax: Syntax, lang: Lang) {
     if syntax.programs == Programs::Slotscope {
-        say(&format!("\n{}", t!(lang, "sheet-no-redis")));
+        print_line(&format!("\n{}", t!(lang, "sheet-no-redis")));
     }
     match syntax.shell {
         Shell::Sh => {}
-        Shell::Pwsh => say(&t!(lang, "sheet-for-powershell")),
-        Shell::Cmd => say(&t!(lang, "sheet-for-cmd")),
+        Shell::Pwsh => print_line(&t!(lang, "sheet-for-powershell")),
+        Shell::Cmd => print_line(&t!(lang, "sheet-for-cmd")),
     }
     let own = env::current_exe().ok().filter(|_| find_program("slotscope").is_none());
     if let Some(folder) = own.as_deref().and_then(Path::parent) {
-        say(&format!("\n{}", t!(lang, "sheet-not-in-path")));
-        say(&format!("    $ {}", syntax.shell.add_to_path(folder)));
+        print_line(&format!("\n{}", t!(lang, "sheet-not-in-path")));
+        print_line(&format!("    $ {}", syntax.shell.add_to_path(folder)));
     }
 }
 
 fn print_step(n: usize, step: &WorksheetStep, syntax: Syntax) {
-    say(&format!("\n{n:>2}  {}", step.words));
-    for typed in &step.typed {
-        say(&format!("    $ {}", syntax.line(&typed.command)));
-        if !typed.shows.is_empty() {
-            say(&format!("    → {}", typed.shows));
+    print_line(&format!("\n{n:>2}  {}", step.text));
+    for typed in &step.commands {
+        print_line(&format!("    $ {}", syntax.line(&typed.command)));
+        if !typed.expected_output.is_empty() {
+            print_line(&format!("    → {}", typed.expected_output));
         }
     }
 }
@@ -182,18 +182,18 @@ fn warn_of_taken_ports(sheet: &Sheet, ports: Ports, lang: Lang) {
     let free = (ports.first / 100 * 100 + 100..55_500).step_by(100).find(is_range_free);
     let line = free.map(|first| format!("slotscope sheet {} --port {first}", sheet.id));
     if let Some(line) = line.as_ref().filter(|_| is_airplay_port(port)) {
-        return say(&format!("\n{}", t!(lang, "sheet-port-airplay", port, line)));
+        return print_line(&format!("\n{}", t!(lang, "sheet-port-airplay", port, line)));
     }
-    say(&format!("\n{}", t!(lang, "sheet-port-taken", port)));
+    print_line(&format!("\n{}", t!(lang, "sheet-port-taken", port)));
     if let Some(line) = line {
-        say(&t!(lang, "sheet-port-taken-by-other", line));
+        print_line(&t!(lang, "sheet-port-taken-by-other", line));
     }
 }
 
 fn list(lang: Lang, port: Option<u16>) {
     let option = port.map(|port| format!(" --port {port}")).unwrap_or_default();
     for sheet in Sheet::all() {
-        say(&format!("slotscope sheet {}{option}   {}", sheet.id, sheet.title(lang)));
+        print_line(&format!("slotscope sheet {}{option}   {}", sheet.id, sheet.title(lang)));
     }
 }
 
@@ -213,11 +213,11 @@ mod tests {
         for sheet in Sheet::all() {
             let [en, zh] = ["en", "zh"].map(|lang| worksheet::steps(sheet.text, lang));
             let is_verifiable = |step: &WorksheetStep| {
-                step.typed.iter().any(|typed| typed.proves == VerifyCondition::Deed)
+                step.commands.iter().any(|typed| typed.proves == VerifyCondition::StepDone)
             };
             assert!(en.iter().any(is_verifiable), "lesson {}: nothing to verify", sheet.id);
             assert_eq!(en.len(), zh.len(), "lesson {}", sheet.id);
-            assert!(en.iter().zip(&zh).all(|(en, zh)| en.words != zh.words), "lesson {}", sheet.id);
+            assert!(en.iter().zip(&zh).all(|(en, zh)| en.text != zh.text), "lesson {}", sheet.id);
             let [en, zh] = [Lang::En, Lang::Zh].map(|lang| sheet.title(lang));
             assert!(!en.is_empty() && !zh.is_empty() && en != zh, "lesson {}", sheet.id);
         }
@@ -227,7 +227,8 @@ mod tests {
     #[test]
     fn every_line_can_be_typed_in_every_shell() {
         for sheet in Sheet::all() {
-            for typed in worksheet::steps(sheet.text, "en").into_iter().flat_map(|step| step.typed)
+            for typed in
+                worksheet::steps(sheet.text, "en").into_iter().flat_map(|step| step.commands)
             {
                 let line = typed.command;
                 let program = line.split(' ').next().unwrap();

@@ -4,7 +4,7 @@
 use std::{fs, ops::Range, path::Path};
 
 use super::Sheet;
-use crate::processes::login::USUAL_FOLDER;
+use crate::processes::login::DEFAULT_CLUSTER_DIR;
 
 /// The most ports that a sheet needs.
 pub(super) const COUNT: u16 = 8;
@@ -54,7 +54,7 @@ impl Ports {
             let port: u16 = lowest(folder, ".conf")?;
             if port == SENTINELS { MONITORED } else { port.checked_sub(SENTINEL_OFFSET)? }
         } else {
-            lowest(folder, "").or_else(|| lowest(&folder.join(USUAL_FOLDER), ""))?
+            lowest(folder, "").or_else(|| lowest(&folder.join(DEFAULT_CLUSTER_DIR), ""))?
         };
         FIRST.contains(&first.into()).then(|| Self::new(sheet, Some(first)))
     }

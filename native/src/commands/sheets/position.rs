@@ -56,12 +56,12 @@ impl StudentSheet {
         let text = ports.remap(sheet.text);
         let read = |rows: Vec<&str>| rows.into_iter().filter_map(Condition::parse).collect();
         let conditions = conditions::rows(&text).into_iter().map(read).collect();
-        let mut steps = worksheet::steps(sheet.text, lang.tag());
+        let mut steps = worksheet::steps(sheet.text, lang.id());
         for step in &mut steps {
-            step.words = ports.remap(&step.words);
-            for line in &mut step.typed {
+            step.text = ports.remap(&step.text);
+            for line in &mut step.commands {
                 line.command = ports.remap(&line.command);
-                line.shows = ports.remap(&line.shows);
+                line.expected_output = ports.remap(&line.expected_output);
             }
         }
         Self { ports, steps, conditions }
@@ -80,10 +80,11 @@ impl StudentSheet {
     /// Whether the servers show that a step was done. A read-only step's results exist before it is
     /// done.
     pub(super) fn is_detectable(&self, n: usize) -> bool {
-        let typed = || self.step(n).typed.iter();
-        let changes_state = typed().any(|typed| worksheet::question(&typed.command).is_none());
+        let typed = || self.step(n).commands.iter();
+        let changes_state =
+            typed().any(|typed| worksheet::parse_read_only(&typed.command).is_none());
         !self.conditions[n - 1].is_empty()
-            || changes_state && typed().any(|typed| typed.proves == VerifyCondition::Deed)
+            || changes_state && typed().any(|typed| typed.proves == VerifyCondition::StepDone)
     }
 
     /// The steps after `done`, up to the first detectable one.
@@ -126,8 +127,9 @@ impl StudentSheet {
     }
 
     fn is_done(&self, n: usize, servers: &mut Servers) -> bool {
-        let is_satisfied =
-            |outcome: &Outcome<'_>| outcome.holds || outcome.typed.proves != VerifyCondition::Deed;
+        let is_satisfied = |outcome: &Outcome<'_>| {
+            outcome.holds || outcome.typed.proves != VerifyCondition::StepDone
+        };
         self.conditions[n - 1].iter().all(|condition| condition.holds(servers, self.ports))
             && self.outcomes(n..=n, servers).iter().all(is_satisfied)
     }
@@ -140,20 +142,23 @@ impl StudentSheet {
     ) -> Vec<Outcome<'_>> {
         let mut all = Vec::new();
         for step in steps {
-            for typed in
-                self.step(step).typed.iter().filter(|line| line.proves != VerifyCondition::Nothing)
+            for typed in self
+                .step(step)
+                .commands
+                .iter()
+                .filter(|line| line.proves != VerifyCondition::Nothing)
             {
-                let Some(command) = worksheet::question(&typed.command) else { continue };
-                let reply = match command.follows {
-                    true => servers.follow(command.port, &command.words),
-                    false => servers.ask(command.port, &command.words).ok_or(command.port),
+                let Some(command) = worksheet::parse_read_only(&typed.command) else { continue };
+                let reply = match command.follows_redirects {
+                    true => servers.follow(command.port, &command.args),
+                    false => servers.ask(command.port, &command.args).ok_or(command.port),
                 };
                 // An error never matches: `MOVED 3443 127.0.0.1:7000` contains an expected `2` by
                 // accident.
                 let is_answer = reply.as_ref().is_ok_and(|reply| reply.as_error().is_none());
                 let output = reply.map(|reply| format_reply(&reply));
-                let holds =
-                    is_answer && output.as_ref().is_ok_and(|output| output.contains(&typed.shows));
+                let holds = is_answer
+                    && output.as_ref().is_ok_and(|output| output.contains(&typed.expected_output));
                 all.push(Outcome { step, typed, output, holds });
             }
         }

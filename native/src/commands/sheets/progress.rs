@@ -20,7 +20,7 @@ use super::{
 use crate::lang::{Lang, t};
 use crate::{
     processes::{labels::UNKNOWN, watch::watch},
-    terminal::{columns, print, shortened},
+    terminal::{format_columns, print, truncate},
 };
 
 pub(crate) const EXAMPLES: &str = "\
@@ -80,8 +80,8 @@ struct Row {
 
 /// Prints the table, once or until Ctrl-C.
 pub(crate) fn run(args: &ProgressArgs) -> anyhow::Result<()> {
-    let lang = args.lang.unwrap_or_else(Lang::here);
-    lang.speak();
+    let lang = args.lang.unwrap_or_else(Lang::detect);
+    lang.set_current();
     let sheet = &Sheet::find(&args.lesson)?;
     let students = args.students.iter().map(|arg| Student::parse(arg));
     let students = students.collect::<anyhow::Result<Vec<_>>>()?;
@@ -175,7 +175,7 @@ impl Student {
         };
         let next = match unexpectedly_frozen {
             Some(port) => t!(lang, "progress-unfreeze", port),
-            None => format!("{next}. {}", shortened(&student_sheet.step(next).words, STEP_WIDTH)),
+            None => format!("{next}. {}", truncate(&student_sheet.step(next).text, STEP_WIDTH)),
         };
         Row { ports: Some(ports), position: Some(position), done, servers, next }
     }
@@ -244,7 +244,7 @@ fn table(students: &[Student], rows: &[Row], since: Option<&[Instant]>, lang: La
     if since.is_none() {
         lines.iter_mut().for_each(|line| drop(line.remove(3)));
     }
-    columns(&lines) + &overlap_warnings(students, rows, lang).concat()
+    format_columns(&lines) + &overlap_warnings(students, rows, lang).concat()
 }
 
 /// Warnings about overlapping ports: those students would work on the same servers.

@@ -9,7 +9,7 @@ use slotscope_core::client::{
 };
 
 use super::ports::Ports;
-use crate::client::connection::{Connection, here};
+use crate::client::connection::{Connection, localhost};
 use crate::lang::{Lang, t};
 
 /// A server that takes longer for a PING counts as frozen.
@@ -80,7 +80,7 @@ impl Servers {
         let key = (port, args.iter().map(ToString::to_string).collect());
         let connection = self.connections.get_mut(&port)?;
         let ask = || {
-            let reply = connection.as_mut().ok()?.ask(args).ok();
+            let reply = connection.as_mut().ok()?.request(args).ok();
             if reply.is_none() {
                 // Drop the connection: a late reply would be mistaken for the next one.
                 *connection = Err(State::Frozen);
@@ -95,7 +95,7 @@ impl Servers {
     pub(super) fn follow(&mut self, mut port: u16, args: &[&str]) -> Result<Value, u16> {
         let mut reply = self.ask(port, args).ok_or(port)?;
         for _ in 0..HOPS_MAX {
-            let Some(redirect) = redirection(&reply, here(port)) else { break };
+            let Some(redirect) = redirection(&reply, localhost(port)) else { break };
             port = redirect.to.port;
             reply = self.ask(port, args).ok_or(port)?;
         }
@@ -105,8 +105,9 @@ impl Servers {
 
 fn connect(port: u16) -> Result<Connection, State> {
     let open = || {
-        let mut server = Connection::open_within(&here(port).ip.to_string(), port, PING_TIMEOUT)?;
-        server.ask(&["PING"])?;
+        let mut server =
+            Connection::open_with_timeout(&localhost(port).ip.to_string(), port, PING_TIMEOUT)?;
+        server.request(&["PING"])?;
         io::Result::Ok(server)
     };
     open().map_err(|error| match error.kind() {

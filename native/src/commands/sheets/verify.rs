@@ -20,7 +20,7 @@ use super::{
     servers::Servers,
 };
 use crate::lang::{Lang, t};
-use crate::{client::connection::here, terminal::say};
+use crate::{client::connection::localhost, terminal::print_line};
 
 /// How long missing results are retried. A replica reports its offset only once a second, and a
 /// failover also takes a moment.
@@ -41,7 +41,7 @@ pub(crate) struct VerifyArgs {
 
 /// Prints the next step. Returns true if that is the last one, which stops the servers.
 pub(crate) fn run(args: &VerifyArgs) -> anyhow::Result<bool> {
-    let lang = args.lang.unwrap_or_else(Lang::here);
+    let lang = args.lang.unwrap_or_else(Lang::detect);
     let sheet = &Sheet::find(&args.lesson)?;
     let folder = Path::new(".");
     let own = Ports::in_folder(sheet, folder);
@@ -64,18 +64,18 @@ pub(crate) fn run(args: &VerifyArgs) -> anyhow::Result<bool> {
             Some(port) => print_skipped_step(&student_sheet, *port, lang),
             None => {
                 print_done(&student_sheet, done, lang);
-                say(&format!("    {}", servers.summary(lang)));
+                print_line(&format!("    {}", servers.summary(lang)));
                 print_next(&student_sheet, done, lang);
             }
         },
         Position::MissingResult(step) => {
             print_outcomes(&student_sheet, &mut servers, lang);
-            say(&format!("\n{}", t!(lang, "verify-result-missing", step)));
+            print_line(&format!("\n{}", t!(lang, "verify-result-missing", step)));
             print_step(step, student_sheet.step(step), Syntax::new(None));
         }
         Position::Finished => {
             print_outcomes(&student_sheet, &mut servers, lang);
-            say(&format!("\n{}", t!(lang, "verify-finished")));
+            print_line(&format!("\n{}", t!(lang, "verify-finished")));
             if own == Some(ports) {
                 write_marker(&position::marker_file(sheet, folder), lang);
             }
@@ -86,17 +86,17 @@ pub(crate) fn run(args: &VerifyArgs) -> anyhow::Result<bool> {
 }
 
 fn print_no_servers(student_sheet: &StudentSheet, was_finished: bool, lang: Lang) {
-    let first = here(student_sheet.ports.first);
-    say(&t!(lang, "verify-no-servers", first));
+    let first = localhost(student_sheet.ports.first);
+    print_line(&t!(lang, "verify-no-servers", first));
     if was_finished {
-        return say(&t!(lang, "verify-finished-before"));
+        return print_line(&t!(lang, "verify-finished-before"));
     }
     if student_sheet.ports.option().is_empty() {
-        say(&t!(lang, "verify-other-ports"));
+        print_line(&t!(lang, "verify-other-ports"));
     }
     if let Some(step) = student_sheet.stop_all_step() {
         let next = step + 1;
-        say(&t!(lang, "verify-after-stop", step, next));
+        print_line(&t!(lang, "verify-after-stop", step, next));
     }
     print_next(student_sheet, 0, lang);
 }
@@ -105,12 +105,12 @@ fn print_no_servers(student_sheet: &StudentSheet, was_finished: bool, lang: Lang
 /// output.
 fn print_skipped_step(student_sheet: &StudentSheet, port: u16, lang: Lang) {
     let last = student_sheet.steps.len();
-    say(&t!(lang, "verify-step-skipped", port, last));
+    print_line(&t!(lang, "verify-step-skipped", port, last));
 }
 
 fn print_done(student_sheet: &StudentSheet, done: usize, lang: Lang) {
     let total = student_sheet.steps.len();
-    say(&match done {
+    print_line(&match done {
         0 => t!(lang, "verify-no-step-matches"),
         _ => t!(lang, "verify-last-done", done, total),
     });
@@ -119,7 +119,7 @@ fn print_done(student_sheet: &StudentSheet, done: usize, lang: Lang) {
 fn print_next(student_sheet: &StudentSheet, done: usize, lang: Lang) {
     let next = student_sheet.after(done);
     let (first, last) = (next.start(), next.end());
-    say(&if first == last {
+    print_line(&if first == last {
         format!("\n{}", t!(lang, "verify-next-step", first))
     } else {
         format!("\n{}", t!(lang, "verify-next-steps", first, last))
@@ -135,30 +135,30 @@ fn print_outcomes(student_sheet: &StudentSheet, servers: &mut Servers, lang: Lan
         if holds && typed.proves == VerifyCondition::Health {
             continue;
         }
-        let expected = &typed.shows;
-        say(&format!("{} {}", if holds { "✓" } else { "✗" }, student_sheet.step(step).words));
-        say(&format!("    $ {}", Syntax::new(None).line(&typed.command)));
+        let expected = &typed.expected_output;
+        print_line(&format!("{} {}", if holds { "✓" } else { "✗" }, student_sheet.step(step).text));
+        print_line(&format!("    $ {}", Syntax::new(None).line(&typed.command)));
         if holds {
-            say(&format!("    {expected}"));
+            print_line(&format!("    {expected}"));
             continue;
         }
         let output = output.unwrap_or_else(|port| {
-            let address = here(port);
+            let address = localhost(port);
             t!(lang, "verify-no-reply", address)
         });
-        say(&format!("    {}", t!(lang, "verify-expected", expected)));
+        print_line(&format!("    {}", t!(lang, "verify-expected", expected)));
         let actual = match relevant_line(&output, expected) {
             "" => t!(lang, "verify-empty-reply"),
             line => line.to_owned(),
         };
-        say(&format!("    {}", t!(lang, "verify-actual", actual)));
+        print_line(&format!("    {}", t!(lang, "verify-actual", actual)));
     }
 }
 
 /// Writes the marker file. A failure is reported, but does not change the result.
 fn write_marker(file: &Path, lang: Lang) {
     let (name, time) = (file.display(), Zoned::now().strftime("%Y-%m-%d %H:%M\n").to_string());
-    say(&match fs::write(file, time) {
+    print_line(&match fs::write(file, time) {
         Ok(()) => t!(lang, "verify-marker-written", name),
         Err(error) => t!(lang, "verify-marker-failed", name, error),
     });

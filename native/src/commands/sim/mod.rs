@@ -20,7 +20,7 @@ use slotscope_core::{
 };
 
 pub(crate) use self::options::SimArgs;
-use crate::terminal::{complain, say};
+use crate::terminal::{print_error, print_line};
 
 /// The exit code for a violated invariant.
 const EXIT_VIOLATION: u8 = 2;
@@ -140,7 +140,7 @@ fn run_range((from, to): (u64, u64), variant: Variant<'_>, jobs: u16) -> anyhow:
     if let Some(first) = totals.failed.first() {
         show_last_lines(first, variant)?;
     }
-    say(&format!(
+    print_line(&format!(
         "{} of {total} seeds run in {:.1} s: {} failed; {} writes acknowledged, {} of them lost \
          in the windows that Redis Cluster documents; {:.1} s to rest at most",
         totals.done,
@@ -151,7 +151,7 @@ fn run_range((from, to): (u64, u64), variant: Variant<'_>, jobs: u16) -> anyhow:
         Duration::from_millis(totals.rest_ms_max).as_secs_f32()
     ));
     if totals.old_votes > 0 {
-        say(&format!(
+        print_line(&format!(
             "Promotions with the votes of an earlier election: {}. Redis does that, so they fail no seed.",
             totals.old_votes
         ));
@@ -172,7 +172,7 @@ fn add_report(totals: &mut Totals, report: SeedReport, total: u64, started_at: I
     // About twenty progress lines, for any number of seeds.
     let step = (total / 20).max(1);
     if totals.done.is_multiple_of(step) || totals.done == total {
-        complain(&format!(
+        print_error(&format!(
             "{:>6} of {total} seeds, {} failed, {:.1} s",
             totals.done,
             totals.failed.len(),
@@ -187,16 +187,16 @@ fn run_one(seed: u64, variant: Variant<'_>, args: &SimArgs) -> anyhow::Result<Ex
         let until = args.until.map_or(report.ended_at, time::Instant::from_millis);
         let world = replay(seed, variant, until, |line| {
             if args.trace {
-                say(line);
+                print_line(line);
             }
         })?;
-        say(&format!("at {}: digest {:016x}", world.now(), world.digest()));
+        print_line(&format!("at {}: digest {:016x}", world.now(), world.digest()));
         for broken in world.violations() {
-            say(&format!("BROKEN {broken}"));
+            print_line(&format!("BROKEN {broken}"));
         }
     }
     if report.is_good() {
-        say(&format!(
+        print_line(&format!(
             "seed {seed} holds: ended at {}, {:.1} s to rest, {} writes acknowledged, {} lost, \
              digest {:016x}",
             report.ended_at,
@@ -242,11 +242,11 @@ fn replay(
 }
 
 fn show_failure(report: &SeedReport, variant: Variant<'_>) {
-    say(&format!("seed {} FAILED at {}:", report.seed, report.ended_at));
+    print_line(&format!("seed {} FAILED at {}:", report.seed, report.ended_at));
     for failure in &report.failures {
-        say(&format!("  {failure}"));
+        print_line(&format!("  {failure}"));
     }
-    say(&format!("replay: slotscope sim {}", replay_args(report.seed, variant)));
+    print_line(&format!("replay: slotscope sim {}", replay_args(report.seed, variant)));
 }
 
 /// The last lines of a failed run.
@@ -258,9 +258,9 @@ fn show_last_lines(report: &SeedReport, variant: Variant<'_>) -> anyhow::Result<
         }
         lines.push_back(line.to_owned());
     })?;
-    say(&format!("the last lines of seed {} (--trace shows all):", report.seed));
+    print_line(&format!("the last lines of seed {} (--trace shows all):", report.seed));
     for line in lines {
-        say(&format!("  {line}"));
+        print_line(&format!("  {line}"));
     }
     Ok(())
 }

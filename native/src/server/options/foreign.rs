@@ -107,7 +107,7 @@ pub(super) fn names() -> impl Iterator<Item = &'static str> {
 }
 
 /// What Redis 7.0 calls the directive.
-pub(crate) fn our_name(name: &str) -> &str {
+pub(crate) fn redis_name(name: &str) -> &str {
     valkey_aliases().find(|(valkey, _)| *valkey == name).map_or(name, |(_, redis)| redis)
 }
 

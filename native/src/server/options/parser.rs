@@ -159,7 +159,7 @@ impl ConfigParser {
     }
 
     fn apply_setting(&mut self, name: &str, values: &[&str]) -> Verdict {
-        match self.config.set(foreign::our_name(name), values) {
+        match self.config.set(foreign::redis_name(name), values) {
             Ok(()) => security::warn_if_unenforced(&self.config, name),
             Err(ConfigError::Value { what, .. }) => foreign::value(&mut self.config, name, values)
                 .unwrap_or_else(|| {

@@ -25,7 +25,7 @@ const PUBLIC: [&str; 9] = [
 pub(super) fn normalize_names(text: &str) -> String {
     let normalize = |line: &str| match line.split_whitespace().nth(1) {
         Some(word) if line.trim_start().to_ascii_lowercase().starts_with("sentinel") => {
-            line.replacen(word, foreign::our_name(word), 1) + "\n"
+            line.replacen(word, foreign::redis_name(word), 1) + "\n"
         }
         Some(_) | None => format!("{line}\n"),
     };

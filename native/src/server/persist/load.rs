@@ -475,7 +475,7 @@ fn starts_as_rdb(path: &Path) -> bool {
 /// Advice for a damaged file. The path is absolute, so the command works in any folder.
 fn advice(path: &Path) -> String {
     let path = platform::fs::canonicalize(path).unwrap_or_else(|_| path.to_owned());
-    format!("What can be saved of it: slotscope check {}", Shell::here().quote(&path))
+    format!("What can be saved of it: slotscope check {}", Shell::detect().quote(&path))
 }
 
 fn lost_manifest(folder: &AofDir, stray: &Path) -> LoadError {

@@ -75,13 +75,13 @@ pub(super) fn read(report: &Report) -> (Vec<Clue>, Names) {
     let parts = parts(report);
     for event in report.events.iter().filter(|event| event.role != Some('X')) {
         ms = event.time_ms.unwrap_or(ms);
-        let own = parts.get(event.who.as_str());
+        let own = parts.get(event.server.as_str());
         let part = own.and_then(|own| own.get(&event.number)).copied().unwrap_or_default();
         let is_shared = own.and_then(|own| own.values().next_back()).is_some_and(|last| *last > 0);
-        let writer = if event.who.is_empty() || is_shared {
-            names.unnamed_writer(&event.who, part, event.pid)
+        let writer = if event.server.is_empty() || is_shared {
+            names.unnamed_writer(&event.server, part, event.pid)
         } else {
-            names.named_writer(&event.who)
+            names.named_writer(&event.server)
         };
         if let Some(observation) = observation(event, writer, &mut names) {
             clues.push(Clue {
@@ -101,7 +101,7 @@ pub(super) fn read(report: &Report) -> (Vec<Clue>, Names) {
 fn parts(report: &Report) -> BTreeMap<&str, BTreeMap<u64, u32>> {
     let mut times: BTreeMap<&str, BTreeMap<u64, Option<i64>>> = BTreeMap::new();
     for event in &report.events {
-        times.entry(&event.who).or_default().insert(event.number, event.time_ms);
+        times.entry(&event.server).or_default().insert(event.number, event.time_ms);
     }
     let split = |times: BTreeMap<u64, Option<i64>>| {
         let (mut part, mut latest) = (0, None);

@@ -4,7 +4,7 @@
 //! server's own log and in its replica's: a closed port means that the process has ended.
 
 use super::{
-    Kind, Provenance,
+    FaultKind, Provenance,
     clues::{Clue, Observation},
     episode::Episode,
     names::{Names, ServerName},
@@ -22,7 +22,7 @@ const RETRY_MS: i64 = 2000;
 #[derive(Clone, Debug)]
 pub(super) struct PendingFault {
     pub who: ServerName,
-    pub kind: Kind,
+    pub kind: FaultKind,
     pub provenance: Provenance,
     /// When the fault happened, if a line shows that.
     pub at_ms: Option<i64>,
@@ -62,7 +62,7 @@ pub(super) fn find(episode: &Episode<'_>, roles: &Roles, names: &Names) -> Vec<P
             all.push(PendingFault {
                 at_ms: Some(clue.ms),
                 provenance,
-                ..new_fault(who, Kind::ManualFailover(option), clue)
+                ..new_fault(who, FaultKind::ManualFailover(option), clue)
             });
         }
     }
@@ -94,7 +94,7 @@ pub(super) fn find(episode: &Episode<'_>, roles: &Roles, names: &Names) -> Vec<P
     all
 }
 
-fn new_fault(who: ServerName, kind: Kind, clue: &Clue) -> PendingFault {
+fn new_fault(who: ServerName, kind: FaultKind, clue: &Clue) -> PendingFault {
     let first = (clue.ms, clue.time_of_day.clone());
     PendingFault {
         who,
@@ -148,15 +148,15 @@ fn failure(
         .any(|clue| clue.observation == Observation::Down && clue.ms >= missed_ms - ISOLATION_MS);
     let has_quiet_replica = lost.is_none() && episode.clues.iter().any(|clue| is_by_replica(&clue));
     let (kind, provenance) = if stopped.is_some() {
-        (Kind::Shutdown, Provenance::Known)
+        (FaultKind::Shutdown, Provenance::Known)
     } else if refused.is_some() || is_restarted {
-        (Kind::Killed, Provenance::Known)
+        (FaultKind::Killed, Provenance::Known)
     } else if logs_outage {
-        (Kind::Isolated, Provenance::Known)
+        (FaultKind::Isolated, Provenance::Known)
     } else if back.is_some_and(|clue| is_own(&clue)) || has_quiet_replica {
-        (Kind::Frozen, Provenance::Guessed)
+        (FaultKind::Frozen, Provenance::Guessed)
     } else {
-        (Kind::Killed, Provenance::Guessed)
+        (FaultKind::Killed, Provenance::Guessed)
     };
     let moment = stopped.or(closed);
     PendingFault {

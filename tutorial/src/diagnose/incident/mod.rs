@@ -68,7 +68,7 @@ pub struct Fault {
     /// The index of the server.
     pub server: usize,
     /// What happened to the server.
-    pub kind: Kind,
+    pub kind: FaultKind,
     /// Whether the logs show that it was this kind.
     pub provenance: Provenance,
     /// The time since the first fault.
@@ -81,7 +81,7 @@ pub struct Fault {
 
 /// The kinds of fault.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Kind {
+pub enum FaultKind {
     /// The process ended without logging a shutdown.
     Killed,
     /// The server was shut down.
@@ -98,7 +98,7 @@ impl Incident {
     /// The latest incident in which a server was found to be down, or else the latest failover. `None`
     /// if the logs have neither, or are not those of a cluster.
     #[must_use]
-    pub fn of(report: &Report) -> Option<Self> {
+    pub fn from_report(report: &Report) -> Option<Self> {
         let (clues, mut names) = clues::read(report);
         names.merge_aliases(&clues);
         let episode = episode::choose(&clues)?;

@@ -9,7 +9,7 @@ use slotscope_core::{
     time::Instant,
 };
 
-use super::{Fault, Incident, Kind, Provenance, Server};
+use super::{Fault, FaultKind, Incident, Provenance, Server};
 use crate::{Lang, Situation, diagnose::messages::MESSAGES, i18n::Args};
 
 /// The replay opens at this time, when the servers have met and the application is writing.
@@ -58,10 +58,10 @@ impl Incident {
             plan: narrator.plan(),
             journal,
             at: Instant::from_millis(OPENS_MS),
-            ends: last.plus_ms(3 * self.timeout_ms),
+            ends_at: last.plus_ms(3 * self.timeout_ms),
             about: None,
-            rule: None,
-            beside: None,
+            guard_demo: None,
+            compared_version: None,
         };
         Replay { situation, facts: [narrator.server_facts(), narrator.event_facts()].concat() }
     }
@@ -77,20 +77,20 @@ impl Incident {
                     .collect()
             };
             let is_only_cut =
-                self.faults.iter().filter(|one| one.kind == Kind::Isolated).count() == 1;
+                self.faults.iter().filter(|one| one.kind == FaultKind::Isolated).count() == 1;
             let (inject, recover): (Vec<Action>, Vec<Action>) = match fault.kind {
-                Kind::Killed | Kind::Shutdown => {
+                FaultKind::Killed | FaultKind::Shutdown => {
                     (vec![Action::Kill(who)], vec![Action::Restart(who)])
                 }
-                Kind::Frozen => (vec![Action::Freeze(who)], vec![Action::Thaw(who)]),
-                Kind::Isolated if is_only_cut => (
+                FaultKind::Frozen => (vec![Action::Freeze(who)], vec![Action::Thaw(who)]),
+                FaultKind::Isolated if is_only_cut => (
                     vec![Action::Partition(vec![others().collect(), vec![who]])],
                     vec![Action::Heal],
                 ),
                 // There can be only one partition, so servers that are isolated at different times
                 // have their links cut.
-                Kind::Isolated => (both_ways(Action::Cut), both_ways(Action::Join)),
-                Kind::ManualFailover(option) => {
+                FaultKind::Isolated => (both_ways(Action::Cut), both_ways(Action::Join)),
+                FaultKind::ManualFailover(option) => {
                     let args = ["CLUSTER", "FAILOVER"].into_iter().chain(option).map(Into::into);
                     (vec![Action::Command(who, args.collect())], Vec::new())
                 }
@@ -184,7 +184,7 @@ impl Narrator<'_> {
     fn advice(&self) -> String {
         let Incident { servers, faults, .. } = self.incident;
         let failures =
-            || faults.iter().filter(|fault| !matches!(fault.kind, Kind::ManualFailover(_)));
+            || faults.iter().filter(|fault| !matches!(fault.kind, FaultKind::ManualFailover(_)));
         let has_failed = |index: usize| failures().any(|fault| fault.server == index);
         let failed_masters: Vec<&Fault> =
             failures().filter(|it| servers[it.server].master.is_none()).collect();
@@ -197,15 +197,16 @@ impl Narrator<'_> {
             (_, Some(fault)) => ("incident-try-replica", fault.server),
             _ if failed_masters.len() * 2 >= self.masters() => ("incident-try-majority", 0),
             (Some(fault), None) => match fault.kind {
-                Kind::Shutdown => {
+                FaultKind::Shutdown => {
                     ("incident-try-manual-failover", successor(fault.server).unwrap_or_default())
                 }
-                Kind::Frozen | Kind::Isolated if fault.back_ms.is_some() => {
+                FaultKind::Frozen | FaultKind::Isolated if fault.back_ms.is_some() => {
                     ("incident-try-longer-timeout", 0)
                 }
-                Kind::Killed | Kind::Frozen | Kind::Isolated | Kind::ManualFailover(_) => {
-                    ("incident-try-shorter-timeout", 0)
-                }
+                FaultKind::Killed
+                | FaultKind::Frozen
+                | FaultKind::Isolated
+                | FaultKind::ManualFailover(_) => ("incident-try-shorter-timeout", 0),
             },
         };
         self.format(name, &[("who", &self.port(index))])
@@ -250,7 +251,7 @@ impl Narrator<'_> {
                 if is_known { "known" } else { "guessed" }
             );
             let option = match fault.kind {
-                Kind::ManualFailover(Some(option)) => format!("CLUSTER FAILOVER {option}"),
+                FaultKind::ManualFailover(Some(option)) => format!("CLUSTER FAILOVER {option}"),
                 _ => "CLUSTER FAILOVER".into(),
             };
             add_fact(
@@ -322,12 +323,12 @@ fn seconds(ms: u64) -> String {
     }
 }
 
-const fn fault_message(kind: Kind) -> &'static str {
+const fn fault_message(kind: FaultKind) -> &'static str {
     match kind {
-        Kind::Killed => "incident-killed",
-        Kind::Shutdown => "incident-shutdown",
-        Kind::Isolated => "incident-isolated",
-        Kind::Frozen => "incident-frozen",
-        Kind::ManualFailover(_) => "incident-manual-failover",
+        FaultKind::Killed => "incident-killed",
+        FaultKind::Shutdown => "incident-shutdown",
+        FaultKind::Isolated => "incident-isolated",
+        FaultKind::Frozen => "incident-frozen",
+        FaultKind::ManualFailover(_) => "incident-manual-failover",
     }
 }

@@ -28,7 +28,7 @@ fn from_logs(logs: &[(String, String)]) -> Option<Incident> {
         reader.begin(name);
         reader.feed(log.as_bytes()).unwrap();
     }
-    Incident::of(&reader.finish())
+    Incident::from_report(&reader.finish())
 }
 
 fn from_text(text: &str) -> Option<Incident> {
@@ -62,7 +62,7 @@ fn summarize(incident: &Incident) -> String {
 fn promoted(incident: &Incident) -> Vec<usize> {
     let situation = incident.replay(Lang::En).situation;
     let mut world = World::replay(situation.plan, &situation.journal, Instant::ZERO).unwrap();
-    world.seek(situation.ends);
+    world.seek(situation.ends_at);
     let is_promoted = |index: &usize| {
         let view = world.snapshot(HostIdx(u16::try_from(*index).unwrap()));
         incident.servers[*index].master.is_some()

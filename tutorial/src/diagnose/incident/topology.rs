@@ -4,7 +4,7 @@
 //! were needed, each with as many replicas as the failed master had.
 
 use super::{
-    Fault, Incident, Kind, Server,
+    Fault, FaultKind, Incident, Server,
     clues::{Clue, Observation},
     episode::Episode,
     faults::PendingFault,
@@ -149,7 +149,8 @@ fn faults(pending: &[PendingFault], topology: &Topology<'_>, timeout_ms: u64) ->
         })
     };
     let mut faults: Vec<Fault> = pending.iter().filter_map(fault).collect();
-    faults.sort_by_key(|fault| (fault.after_ms, matches!(fault.kind, Kind::ManualFailover(_))));
+    faults
+        .sort_by_key(|fault| (fault.after_ms, matches!(fault.kind, FaultKind::ManualFailover(_))));
     faults
 }
 

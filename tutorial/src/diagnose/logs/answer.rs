@@ -6,12 +6,12 @@
 use std::cmp::Reverse;
 
 use super::{
-    Answer, Certainty, Event, LineGroup, Proof, Report, Sentence, Weight,
+    Answer, Certainty, Event, LineGroup, QuotedLine, Report, Sentence, Weight,
     findings::{Analysis, Finding, Severity},
     matcher::{Match, Matcher},
     render::{Renderer, join_sentences},
     rule_set::{Importance, RULE_SET},
-    timeline::{Episode, Kind, Line, Timeline, has_id},
+    timeline::{Episode, EpisodeKind, Line, Timeline, has_id},
 };
 use crate::diagnose::{messages::MESSAGES, status::State};
 
@@ -81,7 +81,7 @@ pub(super) fn find(
             analysis.explained.iter().any(|&it| timeline.events[it].line == group.line)
         };
         report.groups.iter().filter(move |group| {
-            group.weight == Weight::Bad && !is_harmless(group, report) && !is_explained(group)
+            group.weight == Weight::Problem && !is_harmless(group, report) && !is_explained(group)
         })
     };
     let has_system_error = |group: &&LineGroup| RULE_SET.system_error(&group.line).is_some();
@@ -145,7 +145,7 @@ impl Entry {
             let mut syncs = timeline
                 .episodes
                 .iter()
-                .filter(|it| matches!(it.kind, Kind::Sync | Kind::ServeSync));
+                .filter(|it| matches!(it.kind, EpisodeKind::Sync | EpisodeKind::ServeSync));
             let last = syncs.rfind(|it| timeline.server(it.first()) == timeline.server(anchor));
             last.and_then(Episode::success).is_some_and(|line| line > anchor)
         };
@@ -189,7 +189,8 @@ fn sort_by_rank(timeline: &Timeline<'_>, mut entries: Vec<Entry>) -> Vec<Answer>
     if let [first, second, ..] = &mut entries[..]
         && (first.rank, second.rank) == (Rank::DataLoss, Rank::Down)
     {
-        first.answer.next.text = join_sentences(&second.answer.next.text, &first.answer.next.text);
+        first.answer.advice.text =
+            join_sentences(&second.answer.advice.text, &first.answer.advice.text);
         let own = std::mem::replace(&mut first.answer.repairs, second.answer.repairs.clone());
         first.answer.add_repairs(own);
     }
@@ -207,7 +208,7 @@ fn is_harmless(group: &LineGroup, report: &Report) -> bool {
                 it.id == "server.ready"
                     && it.pid == event.pid
                     && it.number > event.number
-                    && it.who == event.who
+                    && it.server == event.server
             })
     };
     report
@@ -219,12 +220,12 @@ fn is_harmless(group: &LineGroup, report: &Report) -> bool {
 /// The latest known line of the highest weight.
 fn most_important_line(report: &Report) -> Option<&LineGroup> {
     let latest = |weight| report.groups.iter().rfind(|group| group.weight == weight);
-    [Weight::Bad, Weight::New, Weight::Step].into_iter().find_map(latest)
+    [Weight::Problem, Weight::Change, Weight::Routine].into_iter().find_map(latest)
 }
 
-fn proof(group: &LineGroup) -> Proof {
-    let who = group.who.first().cloned().unwrap_or_default();
-    Proof { who, at: group.at.clone(), number: group.number, line: group.line.clone() }
+fn proof(group: &LineGroup) -> QuotedLine {
+    let who = group.servers.first().cloned().unwrap_or_default();
+    QuotedLine { who, at: group.at.clone(), number: group.number, line: group.line.clone() }
 }
 
 /// An answer that only explains the most important line.
@@ -252,11 +253,11 @@ fn fallback_answer(
     };
     let (mut what, why, next) = (sentence("what"), sentence("why"), sentence("advice"));
     if let Some(group) = group {
-        what.text = join_sentences(&what.text, &group.words);
+        what.text = join_sentences(&what.text, &group.explanation);
         what.proof.push(proof(group));
     }
     let lesson = group.map(|group| group.lesson.clone()).unwrap_or_default();
-    let mut answer = Answer { id: id.into(), what, why, next, lesson, ..Answer::default() };
+    let mut answer = Answer { id: id.into(), what, why, advice: next, lesson, ..Answer::default() };
     let line = group.filter(|_| id != "routine").map_or("", |group| &group.line);
     if let Some(system_error) = RULE_SET.system_error(line) {
         answer.id = format!("{id}/{system_error}");

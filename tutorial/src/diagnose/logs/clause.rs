@@ -321,7 +321,7 @@ fn is_public(addr: &str) -> bool {
 
 /// Whether both lines may come from the same server.
 pub(super) fn may_be_same_server(a: &Event, b: &Event) -> bool {
-    a.who == b.who && (a.writer == b.writer || a.writer == 0 || b.writer == 0)
+    a.server == b.server && (a.writer == b.writer || a.writer == 0 || b.writer == 0)
 }
 
 /// The server that a line is about.
@@ -331,7 +331,7 @@ pub(super) fn subject(event: &Event) -> &str {
 
 /// Identifies the writer of a line by its name, or else by its number or its PID.
 pub(super) fn writer_key(event: &Event) -> (&str, u32, Option<u32>) {
-    match (event.who.as_str(), event.writer) {
+    match (event.server.as_str(), event.writer) {
         ("", 0) => ("", 0, event.pid),
         ("", writer) => ("", writer, None),
         (who, _) => (who, 0, None),

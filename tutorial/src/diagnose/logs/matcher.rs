@@ -115,8 +115,8 @@ impl<'a> Evaluation<'a> {
                 renderer.apply_system_error(&mut answer, error);
             }
             if self.may_have_ended {
-                answer.next.text =
-                    renderer.format("answer-if-again", &[("advice", &answer.next.text)]);
+                answer.advice.text =
+                    renderer.format("answer-if-again", &[("advice", &answer.advice.text)]);
             }
             let (id, lesson) = (format!("{}/{}", rule.id, cause.id), rule.lesson.clone());
             let answer = Answer { id, what: what.clone(), lesson, ..answer };

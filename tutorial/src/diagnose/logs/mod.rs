@@ -9,7 +9,7 @@
 //! reader.feed(b"redis-4 | 1:S 21 May 2025 19:06:03.207 # Failover election")?;
 //! reader.feed(b" won: I'm the new master.\n")?;
 //! let report = reader.finish();
-//! assert_eq!((&*report.events[0].id, &*report.events[0].who), ("election.won", "redis-4"));
+//! assert_eq!((&*report.events[0].id, &*report.events[0].server), ("election.won", "redis-4"));
 //! # Ok::<(), slotscope_tutorial::diagnose::logs::Refusal>(())
 //! ```
 //!
@@ -53,7 +53,7 @@ mod writers;
 
 pub use reader::{LIMIT_BYTES, Reader, explain_lines};
 pub use report::{
-    Answer, Candidate, Certainty, Event, LineGroup, Proof, Refusal, Report, Sentence,
+    Answer, Candidate, Certainty, Event, LineGroup, QuotedLine, Refusal, Report, Sentence,
     TimelineEntry, Weight,
 };
 

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::{
-    Answer, Candidate, Certainty, Proof, Sentence, pattern,
+    Answer, Candidate, Certainty, QuotedLine, Sentence, pattern,
     rule_set::{Cause, RULE_MESSAGES},
     timeline::{Line, Timeline},
 };
@@ -34,7 +34,7 @@ pub(super) struct Renderer<'a> {
 
 impl<'a> Renderer<'a> {
     pub(super) fn new(lang: Lang, timeline: &'a Timeline<'a>) -> Self {
-        let unnamed = timeline.events.iter().filter(|it| it.who.is_empty() && it.writer > 0);
+        let unnamed = timeline.events.iter().filter(|it| it.server.is_empty() && it.writer > 0);
         let roles = ROLES.map(|id| MESSAGES.text(lang, id));
         Self { lang, timeline, unnamed: unnamed.map(|it| it.writer).collect(), roles }
     }
@@ -42,8 +42,8 @@ impl<'a> Renderer<'a> {
     /// The name of the server that wrote a line. Unnamed servers are numbered if there are several.
     pub(super) fn writer(&self, line: Line) -> Option<String> {
         let event = &self.timeline.events[line];
-        if !event.who.is_empty() {
-            return Some(event.who.clone());
+        if !event.server.is_empty() {
+            return Some(event.server.clone());
         }
         let lines = self.timeline.process(line).lines.iter();
         let writer = lines.map(|&it| self.timeline.events[it].writer).find(|&it| it > 0)?;
@@ -125,11 +125,11 @@ impl<'a> Renderer<'a> {
         Some(fix_spacing(&self.capitalize_roles(text)))
     }
 
-    pub(super) fn quotes(&self, lines: &[Line]) -> Vec<Proof> {
+    pub(super) fn quotes(&self, lines: &[Line]) -> Vec<QuotedLine> {
         let quote = |&line: &Line| {
             let event = &self.timeline.events[line];
             let who = self.writer(line).unwrap_or_default();
-            Proof { who, at: event.at.clone(), number: event.number, line: event.line.clone() }
+            QuotedLine { who, at: event.at.clone(), number: event.number, line: event.line.clone() }
         };
         lines.iter().collect::<BTreeSet<_>>().into_iter().map(quote).collect()
     }
@@ -161,7 +161,7 @@ impl<'a> Renderer<'a> {
             texts.push(resolved.text);
             answer.add_repairs(resolved.ids);
         }
-        answer.next.text = fix_spacing(&self.capitalize_roles(texts.join(" ")));
+        answer.advice.text = fix_spacing(&self.capitalize_roles(texts.join(" ")));
         Some(answer)
     }
 
@@ -185,7 +185,7 @@ impl<'a> Renderer<'a> {
 
     fn set_advice(&self, answer: &mut Answer, id: &str) {
         let advice = repairs::resolve(&RULE_MESSAGES.text(self.lang, id), self.lang);
-        (answer.next.text, answer.repairs) = (advice.text, advice.ids);
+        (answer.advice.text, answer.repairs) = (advice.text, advice.ids);
     }
 
     /// Capitalizes "the replica" at the start of a sentence. Server names keep their case.

@@ -96,7 +96,7 @@ pub struct Answer {
     /// The causes that fit, where the lines leave several.
     pub candidates: Vec<Candidate>,
     /// What to do now.
-    pub next: Sentence,
+    pub advice: Sentence,
     /// The IDs of the repair procedures that `next` refers to.
     pub repairs: Vec<String>,
     /// The number of the related lesson: two digits, or empty.
@@ -166,12 +166,12 @@ pub struct Sentence {
     /// The translated text.
     pub text: String,
     /// The lines that show it.
-    pub proof: Vec<Proof>,
+    pub proof: Vec<QuotedLine>,
 }
 
 /// A line that is quoted.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Proof {
+pub struct QuotedLine {
     /// The server that wrote the line, or empty.
     pub who: String,
     /// The time of day, or empty.
@@ -188,7 +188,7 @@ pub struct Event {
     /// The event ID of the line's kind, such as `election.won`.
     pub id: String,
     /// The server that wrote the line, or empty.
-    pub who: String,
+    pub server: String,
     /// The PID, which distinguishes servers that have no name.
     pub pid: Option<u32>,
     /// A number for the server, distinct even if several share a name or have none; 0 if unknown.
@@ -206,7 +206,7 @@ pub struct Event {
     pub line: String,
     /// The captures of the pattern, by name. Node IDs are complete, and newer servers append a name
     /// or an address: `1f1f…1f (10.0.0.1:7000)`.
-    pub values: Vec<(String, String)>,
+    pub captures: Vec<(String, String)>,
     /// Whether earlier lines of its kind, by the same server, were left out just before it.
     pub is_after_gap: bool,
 }
@@ -215,7 +215,7 @@ impl Event {
     /// The capture with this name.
     #[must_use]
     pub fn value(&self, capture: &str) -> Option<&str> {
-        self.values.iter().find(|(name, _)| name == capture).map(|(_, value)| value.as_str())
+        self.captures.iter().find(|(name, _)| name == capture).map(|(_, value)| value.as_str())
     }
 }
 
@@ -224,28 +224,28 @@ impl Event {
 pub enum Weight {
     /// Something is wrong.
     #[serde(alias = "problem")]
-    Bad,
+    Problem,
     /// A role, a state or the owner of slots has changed.
     #[serde(alias = "change")]
-    New,
+    Change,
     /// An intermediate step, or normal operation.
     #[serde(alias = "routine")]
-    Step,
+    Routine,
     /// No pattern matches the line.
     Unknown,
 }
 
 impl Weight {
     /// All weights, the most important first.
-    pub const ALL: [Self; 4] = [Self::Bad, Self::New, Self::Step, Self::Unknown];
+    pub const ALL: [Self; 4] = [Self::Problem, Self::Change, Self::Routine, Self::Unknown];
 
     /// The heading above the lines of this weight.
     #[must_use]
     pub fn heading(self, lang: Lang) -> String {
         let id = match self {
-            Self::Bad => "heading-problem",
-            Self::New => "heading-change",
-            Self::Step => "heading-routine",
+            Self::Problem => "heading-problem",
+            Self::Change => "heading-change",
+            Self::Routine => "heading-routine",
             Self::Unknown => "heading-unknown",
         };
         MESSAGES.text(lang, id)
@@ -263,18 +263,18 @@ pub struct LineGroup {
     /// The message of the first line.
     pub line: String,
     /// The explanation; empty for an unknown line.
-    pub words: String,
+    pub explanation: String,
     /// The number of lines.
-    pub times: u32,
+    pub count: u32,
     /// The number of the related lesson: two digits, or empty.
     pub lesson: String,
     /// The decision of the core that logs such a line, from
     /// [`slotscope_core::explain::REASON_IDS`], or empty.
-    pub rule: String,
+    pub decision: String,
     /// The number of the first line in its file, from 1.
     pub number: u64,
     /// The servers that wrote them, as far as the log names them.
-    pub who: Vec<String>,
+    pub servers: Vec<String>,
     /// Whether the group also counts lines of its kind with other values, because there were too
     /// many variants.
     pub is_mixed: bool,

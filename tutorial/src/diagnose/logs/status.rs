@@ -3,7 +3,7 @@
 use super::{
     findings::{Analysis, failed_saves, has_no_link, is_member, outages},
     render::Renderer,
-    timeline::{End, Episode, Kind, Line, Node, Outcome, Process, Timeline},
+    timeline::{End, Episode, EpisodeKind, Line, Node, Outcome, Process, Timeline},
 };
 use crate::diagnose::status::{State, Status};
 
@@ -74,7 +74,7 @@ fn standalone_state(timeline: &Timeline<'_>) -> (State, &'static str) {
         all.iter().partition(|it| timeline.servers[it.server].is_sentinel);
     let running = || servers.iter().filter(|it| it.end == End::NotLogged);
     let misses_master = |sentinel: &&Process| {
-        timeline.episodes_of(sentinel, Kind::Outage).any(|it| it.outcome == Outcome::Open)
+        timeline.episodes_of(sentinel, EpisodeKind::Outage).any(|it| it.outcome == Outcome::Open)
     };
     let is_new_node = |it: &&&Process| timeline.lines(it, "myself.new").next().is_some();
     if !sentinels.is_empty() && sentinels.iter().all(misses_master) {

@@ -7,7 +7,7 @@ use super::{
     TimelineEntry,
     findings::has_served,
     render::Renderer,
-    timeline::{End, Episode, Kind, Line, Loaded, Outcome, Process, Timeline},
+    timeline::{End, Episode, EpisodeKind, Line, Loaded, Outcome, Process, Timeline},
 };
 use crate::diagnose::messages::MESSAGES;
 
@@ -124,25 +124,27 @@ fn episode(renderer: &Renderer<'_>, episode: &Episode) -> Option<(Line, String)>
     let timeline = renderer.timeline;
     let has = |ids| episode.find(timeline, ids).is_some();
     let message_id = match (episode.kind, episode.outcome) {
-        (Kind::Sync, Outcome::Succeeded(_)) if has("replica.resumed") => "entry-partial-sync",
-        (Kind::Sync, Outcome::Succeeded(_)) => "entry-full-sync",
-        (Kind::Sync, Outcome::Failed(_)) if has("replica.full-sync") => "entry-sync-broke",
-        (Kind::Sync, Outcome::Failed(_)) => "entry-no-link",
-        (Kind::ServeSync, Outcome::Succeeded(_))
+        (EpisodeKind::Sync, Outcome::Succeeded(_)) if has("replica.resumed") => {
+            "entry-partial-sync"
+        }
+        (EpisodeKind::Sync, Outcome::Succeeded(_)) => "entry-full-sync",
+        (EpisodeKind::Sync, Outcome::Failed(_)) if has("replica.full-sync") => "entry-sync-broke",
+        (EpisodeKind::Sync, Outcome::Failed(_)) => "entry-no-link",
+        (EpisodeKind::ServeSync, Outcome::Succeeded(_))
             if has("master.synced") && timeline.servers.len() == 1 =>
         {
             "entry-sent"
         }
-        (Kind::Election, Outcome::Succeeded(_)) if has("manual.asked.*") => "entry-manual",
-        (Kind::Election, Outcome::Succeeded(_)) => "entry-elected",
-        (Kind::Election, Outcome::Failed(_)) => "entry-not-elected",
-        (Kind::Save | Kind::Rewrite, Outcome::Failed(_)) => "entry-not-saved",
-        (Kind::Migration, Outcome::Succeeded(_)) => "entry-moved",
-        (Kind::Migration, Outcome::Failed(_)) => "entry-not-moved",
-        (Kind::Outage, _) if has("sentinel.*") => {
+        (EpisodeKind::Election, Outcome::Succeeded(_)) if has("manual.asked.*") => "entry-manual",
+        (EpisodeKind::Election, Outcome::Succeeded(_)) => "entry-elected",
+        (EpisodeKind::Election, Outcome::Failed(_)) => "entry-not-elected",
+        (EpisodeKind::Save | EpisodeKind::Rewrite, Outcome::Failed(_)) => "entry-not-saved",
+        (EpisodeKind::Migration, Outcome::Succeeded(_)) => "entry-moved",
+        (EpisodeKind::Migration, Outcome::Failed(_)) => "entry-not-moved",
+        (EpisodeKind::Outage, _) if has("sentinel.*") => {
             return Some((episode.first(), renderer.text("entry-sdown")));
         }
-        (Kind::Outage, _) if has_served(timeline, episode.first()) => {
+        (EpisodeKind::Outage, _) if has_served(timeline, episode.first()) => {
             return Some((episode.first(), renderer.text("entry-down")));
         }
         _ => return None,

@@ -128,9 +128,10 @@ impl Tally {
         };
         let server = server.flatten();
         if let Some(group) = index.and_then(|index| self.groups.get_mut(index)) {
-            group.times = group.times.saturating_add(1);
-            if server.is_some() && !message.who.is_empty() && !group.who.contains(&message.who) {
-                group.who.push(message.who.clone());
+            group.count = group.count.saturating_add(1);
+            if server.is_some() && !message.who.is_empty() && !group.servers.contains(&message.who)
+            {
+                group.servers.push(message.who.clone());
             }
         }
         let id = found.map_or("", |found| found.kind.event_id());
@@ -193,7 +194,7 @@ impl Tally {
         let mut key =
             [if message.is_merged { &message.who } else { "" }, &values].concat().into_bytes();
         // Errors that are explained alike may still name different causes.
-        if kind.weight == Weight::Bad {
+        if kind.weight == Weight::Problem {
             key.extend(shape(&message.text));
         }
         let group_indexes = self.group_indexes.entry(Some(found.index)).or_default();
@@ -203,9 +204,9 @@ impl Tally {
             let explanation = format_with(&EXPLANATIONS, self.lang, &kind.message, &value);
             self.groups.push(LineGroup {
                 weight: kind.weight,
-                words: explanation.unwrap_or_default().text,
+                explanation: explanation.unwrap_or_default().text,
                 lesson: kind.lesson.clone(),
-                rule: kind.decision.clone(),
+                decision: kind.decision.clone(),
                 is_mixed,
                 ..new_group(message)
             });
@@ -248,7 +249,7 @@ impl Tally {
             .map(|(capture, value)| ((*capture).into(), truncate(value, VALUE_BYTES)));
         let event = Event {
             id: found.kind.event_id().into(),
-            who: message.who.clone(),
+            server: message.who.clone(),
             pid: message.pid,
             writer: author.1,
             role: message.role,
@@ -256,7 +257,7 @@ impl Tally {
             at: message.time.as_ref().map(|time| time.time_of_day.clone()).unwrap_or_default(),
             number: message.number,
             line: truncate(&message.text, LINE_BYTES),
-            values: values.collect(),
+            captures: values.collect(),
             is_after_gap: false,
         };
         let has_capacity =
@@ -281,12 +282,12 @@ fn new_group(message: &LogMessage) -> LineGroup {
         weight: Weight::Unknown,
         at: if message.is_merged { format!("{time} {}", message.who) } else { time.into() },
         line: truncate(&message.text, LINE_BYTES),
-        words: String::new(),
-        times: 0,
+        explanation: String::new(),
+        count: 0,
         lesson: String::new(),
-        rule: String::new(),
+        decision: String::new(),
         number: message.number,
-        who: Vec::new(),
+        servers: Vec::new(),
         is_mixed: false,
     }
 }

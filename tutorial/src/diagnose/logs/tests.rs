@@ -38,10 +38,10 @@ fn any_prefix_is_ignored() {
     ];
     for (head, at) in heads {
         let all = explain(&format!("{head}Starting a failover election for epoch 13.\r\n"));
-        assert_eq!((all.len(), all[0].weight), (1, Weight::New), "{head}");
+        assert_eq!((all.len(), all[0].weight), (1, Weight::Change), "{head}");
         assert_eq!(all[0].at, at);
-        assert_eq!(all[0].rule, "election.votes-asked");
-        assert!(all[0].words.contains("13"), "{}", all[0].words);
+        assert_eq!(all[0].decision, "election.votes-asked");
+        assert!(all[0].explanation.contains("13"), "{}", all[0].explanation);
     }
 }
 
@@ -66,9 +66,9 @@ fn equivalent_lines_are_grouped_and_unknown_lines_are_kept() {
          1:S 23 Nov 08:34:53.240 # Nobody ever wrote this\n\
          1:S 23 Nov 08:34:54.240 # Nobody ever wrote this\n",
     );
-    let seen: Vec<_> = all.iter().map(|group| (group.line.as_str(), group.times)).collect();
+    let seen: Vec<_> = all.iter().map(|group| (group.line.as_str(), group.count)).collect();
     assert_eq!(seen, [("MASTER <-> SLAVE sync started", 2), ("Nobody ever wrote this", 2)]);
-    assert_eq!((all[1].weight, all[1].words.as_str()), (Weight::Unknown, ""));
+    assert_eq!((all[1].weight, all[1].explanation.as_str()), (Weight::Unknown, ""));
 }
 
 #[test]
@@ -95,7 +95,7 @@ fn line_kinds_are_complete_and_none_hides_another() {
                     assert!(pattern.contains(&format!("{{{name}}}")), "{pattern} lacks {name}");
                 }
                 let groups = explain_lines(&example_line(pattern, |_| "7".into()), lang);
-                let explanations = Vec::from_iter(groups.iter().map(|group| &group.words));
+                let explanations = Vec::from_iter(groups.iter().map(|group| &group.explanation));
                 assert_eq!(explanations, [&expected], "another kind matches {pattern}");
             }
         }

@@ -11,7 +11,7 @@ use super::{
     rules::Finding,
     scanner::{LineLocation, sanitize},
 };
-use crate::diagnose::logs::Proof;
+use crate::diagnose::logs::QuotedLine;
 
 const CLUSTER_FIELDS: [&str; 9] = [
     "cluster_state",
@@ -52,7 +52,7 @@ pub(super) struct InfoParser {
 
 #[derive(Debug, Default)]
 struct Output {
-    fields: BTreeMap<&'static str, (String, Proof)>,
+    fields: BTreeMap<&'static str, (String, QuotedLine)>,
     seen_by: String,
 }
 

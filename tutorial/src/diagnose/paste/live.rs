@@ -29,7 +29,7 @@ pub struct LiveNode<'a> {
     /// Its node ID.
     pub id: &'a str,
     /// Its answers.
-    pub told: &'a RemoteSnapshot,
+    pub snapshot: &'a RemoteSnapshot,
     /// False if it has stopped answering since.
     pub is_answering: bool,
 }
@@ -41,26 +41,26 @@ pub struct LiveStatus(Finding);
 impl LiveStatus {
     /// Applies the same rules as for a paste of all these replies.
     #[must_use]
-    pub fn of(nodes: &[LiveNode<'_>]) -> Self {
+    pub fn from_nodes(nodes: &[LiveNode<'_>]) -> Self {
         let mut evidence = Evidence::default();
         let mut names: BTreeMap<String, String> = BTreeMap::new();
         let mut lines_read = 0;
         for node in nodes.iter().filter(|node| node.is_answering) {
             let mut info = "";
             if evidence.views.len() < VIEWS_MIN || lines_read < LINES_MAX {
-                let lines = syntax::answer(&node.told.nodes).take(NODES_LIMIT);
+                let lines = syntax::answer(&node.snapshot.nodes).take(NODES_LIMIT);
                 let view = View::from_nodes(lines.map(|line| Server::from_line(&line)).collect());
                 lines_read += view.servers.len();
                 names.extend(view.servers.iter().map(|it| (it.id.clone(), it.name.clone())));
                 // The `cluster_state` of a node that is cut off says nothing about the others.
                 if !diagnose(&view).iter().any(|it| it.rule.has_flag(Flag::Isolated)) {
-                    info = &node.told.info;
+                    info = &node.snapshot.info;
                 }
                 evidence.views.push(view);
             }
             let server = names.get(node.id).map_or(node.id, String::as_str);
             let mut parser = InfoParser::default();
-            for line in info.lines().chain(node.told.replication.lines()) {
+            for line in info.lines().chain(node.snapshot.replication.lines()) {
                 parser.line(line, LineLocation { server, ..LineLocation::default() });
             }
             // A master without slots needs no replica, and only the views show which one that is.

@@ -69,7 +69,9 @@ impl ReadError {
     pub fn message(&self, lang: Lang) -> String {
         match self {
             Self::Refused(refusal) => refusal.message(lang),
-            Self::DamagedNodes(error) => sanitize(&cluster_summary::trouble(lang, error), 400),
+            Self::DamagedNodes(error) => {
+                sanitize(&cluster_summary::describe_error(lang, error), 400)
+            }
             Self::TooManyNodes => {
                 MESSAGES.format(lang, "paste-too-many-nodes", &[("n", &NODES_LIMIT)])
             }
@@ -158,7 +160,7 @@ impl Reader {
         }
         let mut own_lines = log.groups.iter().filter(|group| !is_client_error(&group.line));
         let has_log_events =
-            own_lines.any(|group| matches!(group.weight, Weight::Bad | Weight::New));
+            own_lines.any(|group| matches!(group.weight, Weight::Problem | Weight::Change));
         if log.refusal.is_some() || !evidence.has_log && !has_log_events {
             log = Report::default();
         }

@@ -9,7 +9,7 @@ use serde::Deserialize;
 use crate::{
     Lang,
     diagnose::{
-        logs::{Answer, Candidate, Certainty, Proof, Sentence},
+        logs::{Answer, Candidate, Certainty, QuotedLine, Sentence},
         messages::{MESSAGES, format_with, message_id},
         status::State,
     },
@@ -104,7 +104,7 @@ impl Rule {
 pub(super) struct Finding {
     pub rule: &'static Rule,
     pub values: Vec<(&'static str, String)>,
-    pub proof: Vec<Proof>,
+    pub proof: Vec<QuotedLine>,
     /// The server that gave the output; empty if the paste does not say.
     pub seen_by: String,
     /// The client's exception around this error.
@@ -174,7 +174,7 @@ impl Finding {
             why: Sentence { text: why.unwrap_or_default(), proof: Vec::new() },
             certainty: base.certainty,
             candidates,
-            next: Sentence { text: advice.unwrap_or_default(), proof: Vec::new() },
+            advice: Sentence { text: advice.unwrap_or_default(), proof: Vec::new() },
             lesson: rule.lesson.clone(),
             ..answer
         }
@@ -215,7 +215,7 @@ mod tests {
         for rule in RULES.iter() {
             let finding = Finding::from_rule(rule);
             let answer = finding.answer(Lang::En);
-            assert!(!answer.what.text.is_empty() && !answer.next.text.is_empty(), "{}", rule.id);
+            assert!(!answer.what.text.is_empty() && !answer.advice.text.is_empty(), "{}", rule.id);
             assert!(!format!("{answer:?}").contains("[repair:"), "{answer:?}");
             let is_error = !rule.patterns.is_empty() && finding.state() == State::Unknown;
             assert!(is_error || finding.reason(Lang::En).is_some(), "{}", rule.id);
@@ -225,6 +225,6 @@ mod tests {
     #[test]
     fn a_hash_tag_in_a_message_keeps_its_braces() {
         let answer = Finding::new("error.crossslot").answer(Lang::En);
-        assert!(answer.next.text.contains("{user:7}"), "{answer:?}");
+        assert!(answer.advice.text.contains("{user:7}"), "{answer:?}");
     }
 }

@@ -8,7 +8,7 @@ use super::{
     replies::RepliesParser, rules::Finding, view::NODES_LIMIT,
 };
 use crate::diagnose::logs::{
-    Proof,
+    QuotedLine,
     clean::clean,
     envelope,
     lines::{Line, LineSplitter},
@@ -30,18 +30,18 @@ pub(super) struct LineLocation<'a> {
 }
 
 impl LineLocation<'_> {
-    pub fn proof(&self, line: &str) -> Proof {
+    pub fn proof(&self, line: &str) -> QuotedLine {
         let line = sanitize(line, QUOTED_CHARS);
-        Proof { who: self.file.into(), at: String::new(), number: self.number, line }
+        QuotedLine { who: self.file.into(), at: String::new(), number: self.number, line }
     }
 
     /// Quotes the part of a line around byte `at`.
-    pub fn proof_around(&self, line: &str, at: usize) -> Proof {
+    pub fn proof_around(&self, line: &str, at: usize) -> QuotedLine {
         // Redact first, because the keyword before a secret may be in the part that is cut off.
         let line = sanitize(line, usize::MAX);
         let from = line.floor_char_boundary(at.min(line.len()).saturating_sub(LEAD_BYTES));
         let ellipsis = if from > 0 { "…" } else { "" };
-        Proof {
+        QuotedLine {
             line: truncate(&format!("{ellipsis}{}", &line[from..]), QUOTED_CHARS),
             ..self.proof("")
         }

@@ -14,7 +14,7 @@ use slotscope_core::{
 use super::scanner::sanitize;
 use crate::{
     Lang,
-    diagnose::{logs::Proof, messages::MESSAGES},
+    diagnose::{logs::QuotedLine, messages::MESSAGES},
 };
 
 /// The most nodes that are read, in all outputs together: 16384 masters with two replicas each fit.
@@ -57,7 +57,7 @@ pub(super) struct Server {
     pub slots: Vec<Range>,
     /// Slots that it marks as migrating or importing.
     pub open_slots: Vec<u16>,
-    pub proof: Option<Proof>,
+    pub proof: Option<QuotedLine>,
 }
 
 impl Server {

@@ -119,7 +119,7 @@ impl Interpreter<'_> {
         }
         if args.is_empty() && pipes.input.is_none() {
             self.shell.prompt = Prompt::Cli { port, follows: options.follows };
-            return Ok(self.messages.say("cli-prompt"));
+            return Ok(self.messages.text("cli-prompt"));
         }
         let commands = commands(args, pipes.input.unwrap_or_default(), options.input);
         let text = self.send_all(&mut port, &commands, &options);
@@ -246,7 +246,7 @@ impl Interpreter<'_> {
         let script = &self.drill_world.drill.script;
         let reason = match script.host(port) {
             Some(host) if self.drill_world.is_up(host) => return Ok(host),
-            Some(_) if script.is_away(port, self.drill_world.now()) => "No route to host",
+            Some(_) if script.is_unreachable(port, self.drill_world.now()) => "No route to host",
             Some(_) | None => "Connection refused",
         };
         Err(CommandError::Connect { port, reason })

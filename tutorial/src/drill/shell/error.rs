@@ -72,30 +72,30 @@ impl SyntaxError {
 
 impl CommandError {
     pub(super) fn message(&self, drill: &Drill) -> String {
-        let (messages, ports) = (drill.words, drill.script.ports());
+        let (messages, ports) = (drill.messages, drill.script.ports());
         let (first, last) = (&ports[0], &ports[ports.len() - 1]);
         match self {
-            Self::Syntax(error) => messages.say(error.message_id()),
+            Self::Syntax(error) => messages.text(error.message_id()),
             Self::Drill(error) => error.to_string(),
             Self::NotFound(name) => {
-                messages.with(not_found_id(name), &[("name", name), ("port", first)])
+                messages.format(not_found_id(name), &[("name", name), ("port", first)])
             }
-            Self::Usage(id) => messages.with(id, &[("port", first), ("other", last)]),
-            Self::UnsupportedForm(form) => messages.with("usage-filter", &[("form", form)]),
-            Self::NeedsInput(name) => messages.with("needs-input", &[("name", name)]),
+            Self::Usage(id) => messages.format(id, &[("port", first), ("other", last)]),
+            Self::UnsupportedForm(form) => messages.format("usage-filter", &[("form", form)]),
+            Self::NeedsInput(name) => messages.format("needs-input", &[("name", name)]),
             Self::TooManyCommands { limit } => messages.count("too-many-commands", limit),
-            Self::UnknownCliOption(name) => messages.with("cli-options", &[("name", name)]),
-            Self::InsideCli => messages.say("cli-prompt"),
+            Self::UnknownCliOption(name) => messages.format("cli-options", &[("name", name)]),
+            Self::InsideCli => messages.text("cli-prompt"),
             Self::Connect { port, reason } => {
                 format!("Could not connect to Redis at 127.0.0.1:{port}: {reason}")
             }
-            Self::Unreachable(port) => drill.say_away(*port),
+            Self::Unreachable(port) => drill.format_unreachable(*port),
             Self::NotRunning(port) => messages.count("stopped-already", port),
             Self::UnreadableFile { path, port } => {
-                messages.with("unreadable-file", &[("name", path), ("port", port)])
+                messages.format("unreadable-file", &[("name", path), ("port", port)])
             }
-            Self::NotRemovable(path) => messages.with("rm-needed", &[("name", path)]),
-            Self::NothingToRemove(path) => messages.with("rm-nothing", &[("name", path)]),
+            Self::NotRemovable(path) => messages.format("rm-needed", &[("name", path)]),
+            Self::NothingToRemove(path) => messages.format("rm-nothing", &[("name", path)]),
             Self::FreesTooLittle(port) => messages.count("rm-one", port),
             Self::AfterOutput(output, error) => format!("{output}{}", error.message(drill)),
         }

@@ -5,7 +5,7 @@ use slotscope_core::sim::{Action, HostIdx};
 use super::{CommandError, CommandResult, Interpreter, TimeCost};
 use crate::{
     TypedLine,
-    drill::{APP_MS, ServerNames, clock, fold_log, sleep_ms},
+    drill::{APP_WINDOW_MS, ServerNames, fold_log, format_clock, sleep_ms},
 };
 
 /// A server that has not shut down within this time is killed, as a service manager would do.
@@ -23,8 +23,8 @@ impl Interpreter<'_> {
                 self.log(&ports.collect::<Result<Vec<_>, _>>()?)
             }
             ("app", _) => self.app(),
-            ("map", _) => self.drill_world.drill.say_map(),
-            ("date", _) => clock(self.drill_world.now()),
+            ("map", _) => self.drill_world.drill.format_map(),
+            ("date", _) => format_clock(self.drill_world.now()),
             ("ping", [from, to]) => self.ping(self.port(from)?, self.port(to)?),
             ("ping", [to]) => {
                 let to = self.port(to)?;
@@ -33,7 +33,7 @@ impl Interpreter<'_> {
                 others.map(|from| self.ping(from, to)).collect::<Vec<_>>().join("\n")
             }
             ("jobs" | "crontab", [] | ["-l"]) => {
-                self.drill_world.drill.say_jobs(&self.drill_world.stopped)
+                self.drill_world.drill.format_jobs(&self.drill_world.stopped)
             }
             ("jobs", [verb @ ("stop" | "start"), job]) => self.set_job(job, *verb == "start")?,
             ("systemctl", [verb @ ("start" | "stop" | "restart"), rest @ ..]) => {
@@ -53,7 +53,7 @@ impl Interpreter<'_> {
                 let ms = sleep_ms(time).ok_or(CommandError::Usage("usage-sleep"))?;
                 // A lesson rejects a line that takes too long, so stop just after its limit.
                 let limit_ms = if self.shell.is_lesson {
-                    TypedLine::LASTS_MAX_MS + 1
+                    TypedLine::MAX_DURATION_MS + 1
                 } else {
                     self.drill_world.remaining_ms()
                 };
@@ -101,7 +101,7 @@ impl Interpreter<'_> {
         {
             return Ok(port);
         }
-        self.pasted_port(word).map_or_else(|| Ok(self.drill_world.drill.port_in(word)?), Ok)
+        self.pasted_port(word).map_or_else(|| Ok(self.drill_world.drill.parse_port(word)?), Ok)
     }
 
     /// The drill port for an address of a pasted cluster.
@@ -117,8 +117,10 @@ impl Interpreter<'_> {
     /// The machine of a port, if it can be reached.
     pub(super) fn machine(&self, port: u16) -> Result<HostIdx, CommandError> {
         let drill = &self.drill_world.drill;
-        let host =
-            drill.script.host(port).filter(|_| !drill.script.is_away(port, self.drill_world.now()));
+        let host = drill
+            .script
+            .host(port)
+            .filter(|_| !drill.script.is_unreachable(port, self.drill_world.now()));
         host.ok_or(CommandError::Unreachable(port))
     }
 
@@ -131,9 +133,9 @@ impl Interpreter<'_> {
 
     fn app(&self) -> String {
         let (monitoring, since) =
-            (&self.drill_world.monitoring, self.drill_world.now().minus_ms(APP_MS));
+            (&self.drill_world.monitoring, self.drill_world.now().minus_ms(APP_WINDOW_MS));
         let ok = monitoring.writes(since).iter().filter(|(_, error)| error.is_none()).count();
-        self.drill_world.drill.say_app(
+        self.drill_world.drill.format_app(
             ok,
             monitoring.errors(since).map(|(_, error)| error),
             monitoring.impact(since),
@@ -154,7 +156,7 @@ impl Interpreter<'_> {
     }
 
     fn set_job(&mut self, name: &str, is_enabled: bool) -> CommandResult {
-        let output = self.drill_world.drill.say_job_set(name, is_enabled)?;
+        let output = self.drill_world.drill.format_job_change(name, is_enabled)?;
         self.drill_world.set_job(name, is_enabled);
         Ok(output)
     }

@@ -121,7 +121,7 @@ impl Shell {
         text: &str,
         drill_world: &mut DrillWorld,
     ) -> (String, TimeCost) {
-        let (messages, prompt) = (drill_world.drill.words, self.prompt);
+        let (messages, prompt) = (drill_world.drill.messages, self.prompt);
         let mut line = Interpreter {
             shell: self,
             drill_world,
@@ -308,7 +308,7 @@ impl Interpreter<'_> {
             "kill" | "redis-server" | "valkey-server" if self.shell.is_lesson => {
                 self.process(&name, rest)
             }
-            "help" | "man" | "?" => Ok(self.messages.say("help")),
+            "help" | "man" | "?" => Ok(self.messages.text("help")),
             "clear" | "true" | ":" => Ok(String::new()),
             // These decide themselves whether their text ends with a new line.
             "sudo" | "export" | "time" => return self.command(rest, pipes),

@@ -60,7 +60,7 @@ impl BodyParser<'_> {
             }
             (OpenBlock::Paragraph, Event::End(TagEnd::Paragraph)) => {
                 let paragraph = self.spans.finish();
-                self.screen().map_err(here)?.told.push(paragraph);
+                self.screen().map_err(here)?.paragraphs.push(paragraph);
                 self.open = OpenBlock::Nothing;
             }
             (OpenBlock::Fence { kind, line, text }, Event::End(TagEnd::CodeBlock)) => {

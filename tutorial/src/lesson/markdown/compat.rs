@@ -318,8 +318,8 @@ fn replace_unreachable_stops(mut lesson: Lesson) -> Result<Lesson, PlayerError> 
     for screen in 1..lesson.screens.len() {
         let before = player.clone();
         finish_screen(&mut player)?;
-        if !player.last().found {
-            lesson.screens[screen].clock.stretch.until = Until::parse(DEFAULT_DURATION).ok();
+        if !player.current_stop().is_reached {
+            lesson.screens[screen].plan.segment.until = Until::parse(DEFAULT_DURATION).ok();
             player = before;
             player.translate(lesson.clone().into());
             finish_screen(&mut player)?;
@@ -330,11 +330,11 @@ fn replace_unreachable_stops(mut lesson: Lesson) -> Result<Lesson, PlayerError> 
 
 /// Answers the quiz, presses every button, and goes to the next screen.
 fn finish_screen(player: &mut Player) -> Result<(), PlayerError> {
-    if let StopContent::Asked(_) = player.last().face {
+    if let StopContent::Asked(_) = player.current_stop().content {
         player.press(&Press::Answer(0))?;
     }
-    for button in 0..player.screen(player.last()).deeds.len() {
-        player.press(&Press::Deed(button, Vec::new()))?;
+    for button in 0..player.screen(player.current_stop()).buttons.len() {
+        player.press(&Press::Button(button, Vec::new()))?;
     }
-    player.press(&Press::On)
+    player.press(&Press::Next)
 }

@@ -9,13 +9,13 @@ use super::{
     rows::{Row, parse_segment_row, rows},
 };
 use crate::{
-    action::{Act, BEGIN_AGAIN},
+    action::{BEGIN_AGAIN, LessonAction},
     lesson::{
         model::{
-            ActionButton, Blank, Check, Choice, LinkTarget, NextLink, Quiz, Screen, TimelineMoment,
-            Viewpoint,
+            ActionButton, ButtonInput, Check, Choice, LinkTarget, NextLink, Quiz, Screen,
+            TimelineMoment, Viewpoint,
         },
-        plan::{Highlight, Layer, Stretch},
+        plan::{Highlight, Layer, Segment},
     },
     predicate::Query,
     text::Text,
@@ -37,16 +37,16 @@ pub(super) fn parse(
             let spans = inline::parse(text.trim(), lang)
                 .map_err(|cause| LineError::at(first_line, cause))?;
             let field =
-                if kind == "while" { &mut screen.meanwhile } else { &mut screen.leaves_out };
+                if kind == "while" { &mut screen.caption } else { &mut screen.simplifications };
             *field = spans;
         }
-        "times" => screen.beats.extend(parse_timeline(&rows()?, first_line)?),
+        "times" => screen.timeline.extend(parse_timeline(&rows()?, first_line)?),
         "gate" => screen.quizzes.push(parse_quiz(&rows()?, first_line, plan)?),
         "sort" => screen.quizzes.extend(parse_sort(&rows()?, first_line, lang)?),
         "check" => screen.checks.push(parse_check(&rows()?, first_line)?),
         "album" => screen.checks.extend(parse_album(&rows()?)?),
-        "do" => screen.deeds.push(parse_button(&rows()?, first_line, plan)?),
-        "doors" => screen.doors.extend(parse_links(&rows()?, first_line)?),
+        "do" => screen.buttons.push(parse_button(&rows()?, first_line, plan)?),
+        "doors" => screen.next_links.extend(parse_links(&rows()?, first_line)?),
         _ => {
             let cause = Cause::UnknownBlockType(kind.into());
             return Err(LineError::at(first_line, cause));
@@ -71,7 +71,7 @@ fn parse_timeline(rows: &[Row<'_>], first_line: usize) -> Result<Vec<TimelineMom
             ("at", _) => {
                 let ask = format!("T:after({})", row.value);
                 Query::parse(&ask).map_err(|error| row.error(error))?;
-                moments.push(TimelineMoment { ask, text: Text::new() });
+                moments.push(TimelineMoment { query: ask, text: Text::new() });
             }
             ("what", Some(moment)) => moment.text = row.text()?,
             ("what", None) => return Err(row.error(Cause::RowWithoutAt)),
@@ -91,32 +91,36 @@ fn parse_quiz(rows: &[Row<'_>], first_line: usize, plan: &Plan) -> Result<Quiz, 
     for row in rows {
         match row.key {
             "id" => quiz.id = row.value.into(),
-            "lead" => quiz.lead = row.text()?,
+            "lead" => quiz.intro = row.text()?,
             "question" => quiz.question = row.text()?,
             "choice" | "right" => {
                 let right = row.key == "right";
-                quiz.choices.push(Choice { text: row.text()?, right, ..Choice::default() });
+                quiz.choices.push(Choice {
+                    text: row.text()?,
+                    is_right: right,
+                    ..Choice::default()
+                });
             }
             "holds" | "why" => {
                 let Some(choice) = quiz.choices.last_mut() else {
                     return Err(row.error(Cause::RowWithoutChoice));
                 };
                 if row.key == "why" {
-                    choice.why = row.text()?;
+                    choice.feedback = row.text()?;
                 } else {
                     let holds =
                         super::validate_predicate(row.value).map_err(|cause| row.error(cause))?;
-                    choice.holds = Some(holds);
+                    choice.predicate = Some(holds);
                 }
             }
-            "action" => quiz.acts.push(parse_action(row, plan)?),
-            "line" => quiz.lines.push(row.value.into()),
-            "rule" => quiz.rule = row.text()?,
-            "while" => quiz.meanwhile = row.text()?,
+            "action" => quiz.actions.push(parse_action(row, plan)?),
+            "line" => quiz.shell_lines.push(row.value.into()),
+            "rule" => quiz.explanation = row.text()?,
+            "while" => quiz.caption = row.text()?,
             "in" if row.value == "copy" => quiz.on_copy = true,
             "in" => quiz.scene = Some(row.value.into()),
             "eyes" => {
-                quiz.eyes = Some(match row.value {
+                quiz.viewpoint = Some(match row.value {
                     "all" => Viewpoint::All,
                     port => {
                         let port = port.parse().map_err(|_| row.error(Cause::InvalidViewpoint));
@@ -132,10 +136,10 @@ fn parse_quiz(rows: &[Row<'_>], first_line: usize, plan: &Plan) -> Result<Quiz, 
             "point" => {
                 let points: Option<Vec<Highlight>> =
                     row.value.split_whitespace().map(Highlight::parse).collect();
-                quiz.point = points.ok_or_else(|| row.error(Cause::InvalidHighlight))?;
+                quiz.highlights = points.ok_or_else(|| row.error(Cause::InvalidHighlight))?;
             }
             _ => {
-                let known = parse_segment_row(&mut quiz.stretch, row.key, row.value);
+                let known = parse_segment_row(&mut quiz.segment, row.key, row.value);
                 if !known.map_err(|cause| row.error(cause))? {
                     return Err(row.unknown_key(KNOWN));
                 }
@@ -145,14 +149,14 @@ fn parse_quiz(rows: &[Row<'_>], first_line: usize, plan: &Plan) -> Result<Quiz, 
     if quiz.id.is_empty() || quiz.question.is_empty() || quiz.choices.len() < 2 {
         return Err(LineError::at(first_line, Cause::IncompleteQuiz));
     }
-    if quiz.rule.is_empty() {
-        if quiz.choices.iter().all(|choice| !choice.why.is_empty()) {
+    if quiz.explanation.is_empty() {
+        if quiz.choices.iter().all(|choice| !choice.feedback.is_empty()) {
             return Ok(quiz);
         }
         let cause = Cause::QuizWithoutRule;
         return Err(LineError::at(first_line, cause));
     }
-    if quiz.choices.iter().filter(|choice| choice.right).count() != 1 {
+    if quiz.choices.iter().filter(|choice| choice.is_right).count() != 1 {
         let cause = Cause::NotOneRightChoice;
         return Err(LineError::at(first_line, cause));
     }
@@ -174,29 +178,29 @@ fn parse_sort(rows: &[Row<'_>], first_line: usize, lang: &str) -> Result<Vec<Qui
                 let (question, at) = (row.text()?, usize::from(row.key == "second"));
                 let choice = |(n, text): (usize, &Text)| Choice {
                     text: text.clone(),
-                    right: n == at,
+                    is_right: n == at,
                     ..Choice::default()
                 };
                 let choices = columns.iter().enumerate().map(choice).collect();
                 let id = format!("{id}-{}", facts.len() + 1);
-                facts.push(Quiz { id, question, choices, sorts: true, ..Quiz::default() });
+                facts.push(Quiz { id, question, choices, is_sort: true, ..Quiz::default() });
             }
             "why" => {
                 let fact = facts.last_mut().ok_or_else(|| row.error(Cause::RowWithoutFact))?;
                 let why = row.text()?;
-                let others = fact.choices.iter_mut().filter(|choice| !choice.right);
-                others.for_each(|choice| choice.why.clone_from(&why));
+                let others = fact.choices.iter_mut().filter(|choice| !choice.is_right);
+                others.for_each(|choice| choice.feedback.clone_from(&why));
             }
             "rule" => rule = row.text()?,
             _ => return Err(row.unknown_key("id, columns, first, second, why, rule")),
         }
     }
-    let has_feedback = |fact: &Quiz| fact.choices.iter().any(|choice| !choice.why.is_empty());
+    let has_feedback = |fact: &Quiz| fact.choices.iter().any(|choice| !choice.feedback.is_empty());
     if id.is_empty() || columns.len() != 2 || rule.is_empty() || !facts.iter().all(has_feedback) {
         let cause = Cause::IncompleteSort;
         return Err(LineError::at(first_line, cause));
     }
-    facts.iter_mut().for_each(|fact| fact.rule.clone_from(&rule));
+    facts.iter_mut().for_each(|fact| fact.explanation.clone_from(&rule));
     Ok(facts)
 }
 
@@ -205,8 +209,8 @@ fn parse_check(rows: &[Row<'_>], first_line: usize) -> Result<Check, LineError> 
     for row in rows {
         match row.key {
             "id" => check.id = row.value.into(),
-            "was" => check.was.push(row.value.into()),
-            "words" => check.words = row.text()?,
+            "was" => check.former_ids.push(row.value.into()),
+            "words" => check.text = row.text()?,
             "optional" => check.optional = row.value == "yes",
             "clause" => {
                 let clause =
@@ -217,7 +221,7 @@ fn parse_check(rows: &[Row<'_>], first_line: usize) -> Result<Check, LineError> 
             _ => return Err(row.unknown_key("id, was, words, optional, clause, hint")),
         }
     }
-    if check.id.is_empty() || check.words.is_empty() {
+    if check.id.is_empty() || check.text.is_empty() {
         return Err(LineError::at(first_line, Cause::IncompleteCheck));
     }
     Ok(check)
@@ -238,7 +242,7 @@ fn parse_album(rows: &[Row<'_>]) -> Result<Vec<Check>, LineError> {
         }
         let last = all.last_mut().ok_or_else(|| row.error(Cause::RowWithoutReason))?;
         match row.key {
-            "says" => last.words = row.text()?,
+            "says" => last.text = row.text()?,
             "hint" => last.hints.push(row.text()?),
             _ => return Err(row.unknown_key("reason, says, hint")),
         }
@@ -252,14 +256,14 @@ fn parse_button(
     plan: &Plan,
 ) -> Result<ActionButton, LineError> {
     let mut button = ActionButton::default();
-    let mut segment = Stretch::default();
+    let mut segment = Segment::default();
     for row in rows {
         match row.key {
             "label" => button.label = row.text()?,
-            "while" => button.meanwhile = row.text()?,
-            "action" => button.acts.push(parse_action(row, plan)?),
-            "line" => button.lines.push(row.value.into()),
-            "blank" => button.blanks.push(parse_input(row)?),
+            "while" => button.caption = row.text()?,
+            "action" => button.actions.push(parse_action(row, plan)?),
+            "line" => button.shell_lines.push(row.value.into()),
+            "blank" => button.inputs.push(parse_input(row)?),
             _ => {
                 let known = parse_segment_row(&mut segment, row.key, row.value);
                 if !known.map_err(|cause| row.error(cause))? {
@@ -273,16 +277,16 @@ fn parse_button(
     if button.label.is_empty() {
         return Err(LineError::at(first_line, Cause::ButtonWithoutLabel));
     }
-    if segment.until.is_some() || button.acts.iter().any(|act| act == BEGIN_AGAIN) {
+    if segment.until.is_some() || button.actions.iter().any(|act| act == BEGIN_AGAIN) {
         button.task = Some(segment);
     }
-    let value = |input: &Blank| (input.name.clone(), input.values[0].clone());
-    let inputs = button.blanks.iter().map(value).collect();
-    for line in &button.acts {
+    let value = |input: &ButtonInput| (input.name.clone(), input.values[0].clone());
+    let inputs = button.inputs.iter().map(value).collect();
+    for line in &button.actions {
         let act = crate::action::parse(line, plan, &inputs)
             .map_err(|cause| LineError::at(first_line, cause))?;
         let has_placeholder = |action: &Action| matches!(action, Action::Command(_, args) if args.iter().any(|arg| arg.starts_with('<')));
-        if matches!(act, Act::World(actions) if actions.iter().any(has_placeholder)) {
+        if matches!(act, LessonAction::World(actions) if actions.iter().any(has_placeholder)) {
             return Err(LineError::at(first_line, Cause::UndeclaredPlaceholder(line.clone())));
         }
     }
@@ -291,11 +295,11 @@ fn parse_button(
 
 /// `key = shoe` is a text field, `key = shoe | {shoe}:1` adds the value that the walk test enters,
 /// and `by 7000 7001` is a row of buttons.
-fn parse_input(row: &Row<'_>) -> Result<Blank, LineError> {
+fn parse_input(row: &Row<'_>) -> Result<ButtonInput, LineError> {
     if let Some((name, value)) = row.value.split_once('=') {
         let values = value.split('|').map(|value| value.trim().to_owned()).collect();
         let name = name.trim().into();
-        return Ok(Blank { name, values, picks: false });
+        return Ok(ButtonInput { name, values, is_picker: false });
     }
     let mut parts = row.value.split_whitespace().map(str::to_owned);
     let name = parts.next().unwrap_or_default();
@@ -303,7 +307,7 @@ fn parse_input(row: &Row<'_>) -> Result<Blank, LineError> {
     if values.len() < 2 {
         return Err(row.error(Cause::InvalidBlank));
     }
-    Ok(Blank { name, values, picks: true })
+    Ok(ButtonInput { name, values, is_picker: true })
 }
 
 fn parse_links(rows: &[Row<'_>], first_line: usize) -> Result<Vec<NextLink>, LineError> {
@@ -325,11 +329,17 @@ fn parse_links(rows: &[Row<'_>], first_line: usize) -> Result<Vec<NextLink>, Lin
                     }
                 };
                 let (done, learned) = (Vec::new(), Text::new());
-                links.push(NextLink { to, label: Text::new(), opens: None, done, learned });
+                links.push(NextLink {
+                    to,
+                    label: Text::new(),
+                    tools: None,
+                    goal: done,
+                    success_text: learned,
+                });
             }
             "opens" => match links.last_mut() {
                 Some(link) if ["commands", "move", "network", "all"].contains(&row.value) => {
-                    link.opens = Some(row.value.to_owned());
+                    link.tools = Some(row.value.to_owned());
                 }
                 _ => {
                     return Err(row.error(Cause::InvalidOpens));
@@ -343,9 +353,9 @@ fn parse_links(rows: &[Row<'_>], first_line: usize) -> Result<Vec<NextLink>, Lin
                 let link = links.last_mut().filter(|link| matches!(link.to, LinkTarget::Lab(_)));
                 let link = link.ok_or_else(|| row.error(Cause::RowWithoutLabLink))?;
                 if row.key == "learned" {
-                    link.learned = row.text()?;
+                    link.success_text = row.text()?;
                 } else {
-                    link.done.push(
+                    link.goal.push(
                         super::validate_predicate(row.value).map_err(|cause| row.error(cause))?,
                     );
                 }
@@ -356,7 +366,7 @@ fn parse_links(rows: &[Row<'_>], first_line: usize) -> Result<Vec<NextLink>, Lin
     if links.iter().any(|link| link.label.is_empty()) {
         return Err(LineError::at(first_line, Cause::LinkWithoutLabel));
     }
-    if links.iter().any(|link| link.done.is_empty() != link.learned.is_empty()) {
+    if links.iter().any(|link| link.goal.is_empty() != link.success_text.is_empty()) {
         return Err(LineError::at(first_line, Cause::IncompleteLabGoal));
     }
     Ok(links)

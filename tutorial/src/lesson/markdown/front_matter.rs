@@ -20,10 +20,10 @@ pub(super) fn parse(front: &str) -> Result<Lesson, LineError> {
         part: 0,
         after: None,
         minutes: 0,
-        can: String::new(),
+        goal: String::new(),
         scenes: Vec::new(),
         screens: Vec::new(),
-        hands: Vec::new(),
+        worksheet: Vec::new(),
     };
     for (line, text) in (2..).zip(front.lines()) {
         let pair = text.split_once(':').map(|(key, value)| (key.trim(), value.trim()));
@@ -32,7 +32,7 @@ pub(super) fn parse(front: &str) -> Result<Lesson, LineError> {
             "id" => lesson.id = value.into(),
             "lang" => lesson.lang = value.into(),
             "title" => lesson.title = value.into(),
-            "can" => lesson.can = value.into(),
+            "can" => lesson.goal = value.into(),
             "after" => lesson.after = Some(value.into()),
             "part" => {
                 let part = value.parse().map_err(|_| Cause::InvalidPart);
@@ -54,7 +54,7 @@ pub(super) fn parse(front: &str) -> Result<Lesson, LineError> {
         ("lang", lesson.lang.is_empty()),
         ("title", lesson.title.is_empty()),
         ("minutes", lesson.minutes == 0),
-        ("can", lesson.can.is_empty()),
+        ("can", lesson.goal.is_empty()),
     ] {
         if missing {
             return Err(LineError::at(1, Cause::MissingKey(key)));

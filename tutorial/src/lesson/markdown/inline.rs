@@ -7,7 +7,7 @@ use crate::{
     Lang, glossary,
     predicate::Query,
     repairs,
-    text::{Span, Text, plain},
+    text::{Span, Text, plain_text},
     versions,
 };
 
@@ -152,7 +152,7 @@ fn expand_definition(line: &str, lang: &str) -> Result<String, Cause> {
         _ => None,
     });
     let facts = facts.flatten().map(|line| format!("• {line}"));
-    let lines = core::iter::once(plain(&text)).chain(facts);
+    let lines = core::iter::once(plain_text(&text)).chain(facts);
     Ok(lines.collect::<Vec<_>>().join("\n"))
 }
 

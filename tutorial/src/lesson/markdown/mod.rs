@@ -42,25 +42,25 @@ use crate::{
 /// # Errors
 /// The first file that cannot be read, with its line.
 pub fn load_dir(lessons: &Path) -> Result<Vec<(String, Lesson)>, LessonError> {
-    let Loaded { lessons, refused } = load_each(lessons)?;
+    let LoadedLessons { lessons, errors: refused } = load_each(lessons)?;
     refused.into_iter().next().map_or(Ok(lessons), Err)
 }
 
 /// The result of loading a folder of lessons.
 #[derive(Debug)]
-pub struct Loaded {
+pub struct LoadedLessons {
     /// Each valid lesson with its language id, sorted by course order and then by language.
     pub lessons: Vec<(String, Lesson)>,
     /// The first error of each invalid lesson.
-    pub refused: Vec<LessonError>,
+    pub errors: Vec<LessonError>,
 }
 
 /// Like [`load_dir`], but an invalid lesson does not keep the others from loading.
 ///
 /// # Errors
 /// The folder itself cannot be read, or two lessons have one number: one would replace the other.
-pub fn load_each(lessons: &Path) -> Result<Loaded, LessonError> {
-    let mut loaded = Loaded { lessons: Vec::new(), refused: Vec::new() };
+pub fn load_each(lessons: &Path) -> Result<LoadedLessons, LessonError> {
+    let mut loaded = LoadedLessons { lessons: Vec::new(), errors: Vec::new() };
     let folders: Vec<_> = list_sorted(lessons)?.into_iter().filter(|path| path.is_dir()).collect();
     let name =
         |folder: &Path| folder.file_name().unwrap_or_default().to_string_lossy().into_owned();
@@ -75,7 +75,7 @@ pub fn load_each(lessons: &Path) -> Result<Loaded, LessonError> {
     for folder in folders {
         match load(&folder) {
             Ok(languages) => loaded.lessons.extend(languages),
-            Err(error) => loaded.refused.push(error),
+            Err(error) => loaded.errors.push(error),
         }
     }
     sort_lessons(&mut loaded, lessons);
@@ -84,18 +84,18 @@ pub fn load_each(lessons: &Path) -> Result<Loaded, LessonError> {
 
 /// Sorts the lessons into course order. A lesson whose predecessor failed to load is sorted by its
 /// number, and an unresolved `to: next` leads to the map.
-fn sort_lessons(loaded: &mut Loaded, folder: &Path) {
+fn sort_lessons(loaded: &mut LoadedLessons, folder: &Path) {
     let ids: Vec<String> = loaded.lessons.iter().map(|(_, lesson)| lesson.id.clone()).collect();
-    let all_loaded = loaded.refused.is_empty();
+    let all_loaded = loaded.errors.is_empty();
     for (_, lesson) in &mut loaded.lessons {
         lesson.after = lesson.after.take().filter(|after| all_loaded || ids.contains(after));
     }
     let Err(cause) = order::sort(&mut loaded.lessons) else { return };
     if all_loaded {
-        loaded.refused.push(LineError::at(0, cause).in_file(folder));
+        loaded.errors.push(LineError::at(0, cause).in_file(folder));
     }
     let screens = loaded.lessons.iter_mut().flat_map(|(_, lesson)| &mut lesson.screens);
-    for link in screens.flat_map(|screen| &mut screen.doors) {
+    for link in screens.flat_map(|screen| &mut screen.next_links) {
         if link.to == LinkTarget::Lesson(order::NEXT.into()) {
             link.to = LinkTarget::Map;
         }
@@ -128,7 +128,7 @@ fn load(folder: &Path) -> Result<Vec<(String, Lesson)>, LessonError> {
             let cause = Cause::NameMismatch;
             return Err(LineError::at(0, cause).in_file(&file));
         }
-        lesson.hands = worksheet::load(folder, lang)?;
+        lesson.worksheet = worksheet::load(folder, lang)?;
         found.push((lang.to_owned(), lesson));
     }
     Ok(found)
@@ -148,7 +148,7 @@ fn parse(text: &str, lesson_plan: &LessonPlan) -> Result<Lesson, SourceError> {
             let cause = Cause::ScreenOrder { lesson: screen.id, plan: id.clone() };
             return Err(SourceError::Plan(LineError::at(*at, cause)));
         }
-        screen.clock = screen_plan.clone();
+        screen.plan = screen_plan.clone();
         for name in screen.quizzes.iter().filter_map(|quiz| quiz.scene.as_ref()) {
             if lesson_plan.scenes.iter().all(|scene| scene.name != *name) {
                 return Err(LineError::at(line, Cause::SceneNotInPlan(name.clone())).into());

@@ -16,7 +16,7 @@ pub(super) fn sort(lessons: &mut [(String, Lesson)]) -> Result<(), Cause> {
     for (_, lesson) in lessons {
         let index = order.iter().position(|id| *id == lesson.id);
         let next = index.and_then(|index| order.get(index + 1));
-        for link in lesson.screens.iter_mut().flat_map(|screen| &mut screen.doors) {
+        for link in lesson.screens.iter_mut().flat_map(|screen| &mut screen.next_links) {
             if let LinkTarget::Lesson(id) = &mut link.to
                 && id == NEXT
             {

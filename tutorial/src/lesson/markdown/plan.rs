@@ -7,8 +7,8 @@ use slotscope_core::{sim::Plan, time::Instant};
 
 use super::{Cause, LineError, rows::parse_segment_row};
 use crate::{
-    action::{self, Act, Filled, Until, micros},
-    lesson::plan::{Client, Clock, Highlight, Layer, Scene},
+    action::{self, Inputs, LessonAction, Until, micros},
+    lesson::plan::{ClientSetup, Highlight, Layer, Scene, ScreenPlan},
     world_rows,
 };
 
@@ -17,7 +17,7 @@ pub(super) struct LessonPlan {
     /// The worlds; the first is the main run.
     pub(super) scenes: Vec<Scene>,
     /// The id, plan and line number of each screen.
-    pub(super) screen_plans: Vec<(String, Clock, usize)>,
+    pub(super) screen_plans: Vec<(String, ScreenPlan, usize)>,
     /// Action lines that start the main scene's applications without a slot map. Other scenes
     /// inherit them.
     plain_apps: Vec<String>,
@@ -45,9 +45,9 @@ pub(super) fn parse(text: &str) -> Result<LessonPlan, LineError> {
 }
 
 fn empty_scene() -> Scene {
-    let plan = world_rows::empty();
-    let open = Until::Passed(0);
-    Scene { name: String::new(), is_test: false, plan, before: Vec::new(), open, you: None }
+    let plan = world_rows::empty_plan();
+    let open = Until::ElapsedMs(0);
+    Scene { name: String::new(), is_test: false, plan, setup: Vec::new(), open, client: None }
 }
 
 /// When the applications of a plan begin.
@@ -67,10 +67,10 @@ impl LessonPlan {
                 let mut scene = Scene { name, is_test, ..empty_scene() };
                 if !kinds.contains(&"alone") {
                     scene.plan = self.scenes[0].plan.clone();
-                    scene.you = self.scenes[0].you;
+                    scene.client = self.scenes[0].client;
                     for line in &self.plain_apps {
                         insert_by_time(
-                            &mut scene.before,
+                            &mut scene.setup,
                             Instant::from_millis(APPS_START_MS),
                             line.clone(),
                         );
@@ -83,7 +83,7 @@ impl LessonPlan {
                 if self.screen_plans.iter().any(|(known, ..)| known == id) {
                     return Err(Cause::DuplicateScreen((*id).into()));
                 }
-                self.screen_plans.push(((*id).to_owned(), Clock::default(), line));
+                self.screen_plans.push(((*id).to_owned(), ScreenPlan::default(), line));
                 Ok(())
             }
             _ => {
@@ -104,17 +104,13 @@ impl LessonPlan {
                 let at = micros(time).ok_or(Cause::InvalidTime)?;
                 let line = rest[time.len()..].trim();
                 validate_action(line, &scene.plan)?;
-                insert_by_time(&mut scene.before, Instant::from_micros(u64::from(at)), line.into());
+                insert_by_time(&mut scene.setup, Instant::from_micros(u64::from(at)), line.into());
                 Ok(())
             }
             ["client", .., "knows", _] => {
                 let line = format!("app {}", args[1..].join(" "));
                 validate_action(&line, &scene.plan)?;
-                insert_by_time(
-                    &mut scene.before,
-                    Instant::from_millis(APPS_START_MS),
-                    line.clone(),
-                );
+                insert_by_time(&mut scene.setup, Instant::from_millis(APPS_START_MS), line.clone());
                 if self.scenes.len() == 1 {
                     self.plain_apps.push(line);
                 }
@@ -126,10 +122,11 @@ impl LessonPlan {
             }
             ["you", port, map @ ..] if matches!(map, [] | ["map"]) => {
                 let knows = port.parse().map_err(|_| Cause::InvalidSceneRow)?;
-                scene.you = Some(Client { knows, map: !map.is_empty() });
+                scene.client =
+                    Some(ClientSetup { seed_port: knows, has_slot_map: !map.is_empty() });
                 Ok(())
             }
-            _ => world_rows::read(&mut scene.plan, args).ok_or(Cause::InvalidSceneRow),
+            _ => world_rows::parse_row(&mut scene.plan, args).ok_or(Cause::InvalidSceneRow),
         }
     }
 
@@ -148,25 +145,25 @@ impl LessonPlan {
                 screen_plan.scene = Some((*name).to_owned());
             }
             ["was", old_ids @ ..] if !old_ids.is_empty() => {
-                screen_plan.was.extend(old_ids.iter().map(|id| (*id).to_owned()));
+                screen_plan.former_ids.extend(old_ids.iter().map(|id| (*id).to_owned()));
             }
             ["do", ..] => {
                 validate_action(rest, &merge_scenes(&self.scenes))?;
-                screen_plan.acts.push(rest.into());
+                screen_plan.actions.push(rest.into());
             }
             ["show", _, ..] => screen_plan.show.extend(layers()?),
             ["hide", _, ..] => screen_plan.hide.extend(layers()?),
             ["point", points @ ..] if !points.is_empty() => {
                 let points: Option<Vec<Highlight>> =
                     points.iter().map(|p| Highlight::parse(p)).collect();
-                screen_plan.point = points.ok_or(Cause::InvalidHighlight)?;
+                screen_plan.highlights = points.ok_or(Cause::InvalidHighlight)?;
             }
             ["eyes", port] => {
-                screen_plan.eyes = Some(port.parse().map_err(|_| Cause::InvalidPort)?);
+                screen_plan.viewpoint = Some(port.parse().map_err(|_| Cause::InvalidPort)?);
             }
-            ["free"] => screen_plan.free = true,
-            ["runs"] => screen_plan.runs = true,
-            [key, ..] if parse_segment_row(&mut screen_plan.stretch, key, rest)? => {}
+            ["free"] => screen_plan.is_free_play = true,
+            ["runs"] => screen_plan.keeps_running = true,
+            [key, ..] if parse_segment_row(&mut screen_plan.segment, key, rest)? => {}
             _ => return Err(Cause::InvalidScreenRow),
         }
         Ok(())
@@ -191,6 +188,6 @@ pub(super) fn merge_scenes(scenes: &[Scene]) -> Plan {
 }
 
 /// Parses an action line that has no placeholders.
-pub(super) fn validate_action(line: &str, plan: &Plan) -> Result<Act, Cause> {
-    Ok(action::parse(line, plan, &Filled::new())?)
+pub(super) fn validate_action(line: &str, plan: &Plan) -> Result<LessonAction, Cause> {
+    Ok(action::parse(line, plan, &Inputs::new())?)
 }

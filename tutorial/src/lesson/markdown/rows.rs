@@ -3,7 +3,7 @@
 use super::{Cause, LineError, inline};
 use crate::{
     action::{Until, micros},
-    lesson::plan::Stretch,
+    lesson::plan::Segment,
     text::Text,
 };
 
@@ -48,7 +48,7 @@ pub(super) fn rows<'a>(
 
 /// Applies an `until`, `plus` or `over` row. Returns false for any other key.
 pub(super) fn parse_segment_row(
-    segment: &mut Stretch,
+    segment: &mut Segment,
     key: &str,
     value: &str,
 ) -> Result<bool, Cause> {
@@ -58,8 +58,8 @@ pub(super) fn parse_segment_row(
     };
     match key {
         "until" => segment.until = Some(Until::parse(value)?),
-        "plus" => segment.plus_ms = ms()?,
-        "over" => segment.over_ms = ms()?,
+        "plus" => segment.extra_ms = ms()?,
+        "over" => segment.animation_ms = ms()?,
         _ => return Ok(false),
     }
     Ok(true)

@@ -21,10 +21,10 @@ use crate::{
     i18n::{Catalog, LOCALES},
     lesson::{
         player,
-        situation::{About, Rule, Situation},
+        situation::{FeaturedDecision, GuardDemo, Situation},
     },
     predicate::Predicate,
-    text::{Span, Text, plain},
+    text::{Span, Text, plain_text},
 };
 
 static MESSAGES: Catalog = Catalog::new(&LOCALES, "situations");
@@ -33,11 +33,11 @@ static MESSAGES: Catalog = Catalog::new(&LOCALES, "situations");
 #[derive(Debug)]
 pub struct LoadedSituation {
     /// The situation by language id, English first.
-    pub langs: Vec<(String, Situation)>,
+    pub translations: Vec<(String, Situation)>,
     /// The end time, and optionally a predicate that holds then.
     pub ends: (Instant, Option<String>),
     /// A predicate that holds at the end time under the compared version.
-    pub beside: Option<String>,
+    pub compared_outcome: Option<String>,
 }
 
 /// Reads all situations in a folder, in the order of their names.
@@ -65,7 +65,7 @@ struct Rows<'a> {
     texts: Vec<TextField<'a>>,
     ends: Option<(Instant, Option<String>)>,
     about: Option<(usize, &'a str)>,
-    rule: Option<Rule>,
+    rule: Option<GuardDemo>,
     other: Option<Version>,
     beside: Option<(usize, String)>,
     /// The rows for the plan parser. Other rows are left empty, to keep the line numbers.
@@ -142,7 +142,7 @@ fn parse(id: &str, text: &str) -> Result<LoadedSituation, LineError> {
     };
     let required = |lang: &str, field: &str| {
         let found = texts.iter().find(|(text_lang, name, _)| (*text_lang, *name) == (lang, field));
-        found.map(|(.., text)| plain(text)).ok_or_else(|| {
+        found.map(|(.., text)| plain_text(text)).ok_or_else(|| {
             let cause = if is_inline {
                 Cause::MissingText { lang: lang.into(), field: field.into() }
             } else {
@@ -176,10 +176,10 @@ fn parse(id: &str, text: &str) -> Result<LoadedSituation, LineError> {
             plan: world.plan().clone(),
             journal: world.journal().to_vec(),
             at,
-            ends: ends.0,
+            ends_at: ends.0,
             about,
-            rule: rule.clone(),
-            beside: other.map(|version| version.name().into()),
+            guard_demo: rule.clone(),
+            compared_version: other.map(|version| version.name().into()),
         };
         Ok::<_, LineError>((lang.to_owned(), situation))
     };
@@ -188,9 +188,9 @@ fn parse(id: &str, text: &str) -> Result<LoadedSituation, LineError> {
         |id: &&str| *id == Lang::FIRST.id() || texts.iter().any(|(lang, ..)| lang == id);
     let langs = Lang::ALL.map(Lang::id).into_iter().filter(is_written).map(for_lang);
     Ok(LoadedSituation {
-        langs: langs.collect::<Result<_, _>>()?,
+        translations: langs.collect::<Result<_, _>>()?,
         ends,
-        beside: beside.map(|(_, predicate)| predicate),
+        compared_outcome: beside.map(|(_, predicate)| predicate),
     })
 }
 
@@ -220,18 +220,18 @@ fn parse_versions(row: &str) -> Result<(Version, Version), Cause> {
 }
 
 /// Parses a `without` row: a guard, and optionally an invariant.
-fn parse_guard(row: &str) -> Result<Rule, Cause> {
+fn parse_guard(row: &str) -> Result<GuardDemo, Cause> {
     let (guard, invariant) = row.split_once(' ').map_or((row, None), |(a, b)| (a, Some(b)));
     let known =
         invariant.is_none_or(|id| Invariant::ALL.iter().any(|invariant| invariant.id() == id));
     if !GUARDS.contains(&guard) || !known {
         return Err(Cause::InvalidGuard);
     }
-    Ok(Rule { guard: guard.into(), promise: invariant.map(Into::into) })
+    Ok(GuardDemo { guard: guard.into(), invariant: invariant.map(Into::into) })
 }
 
 /// Finds the decision that an `about` row names, and its time.
-fn find_decision(world: &World, row: &str) -> Option<(Instant, About)> {
+fn find_decision(world: &World, row: &str) -> Option<(Instant, FeaturedDecision)> {
     let mut args = row.split_whitespace();
     let id = args.next()?;
     let mut host = || {
@@ -245,7 +245,7 @@ fn find_decision(world: &World, row: &str) -> Option<(Instant, About)> {
             && matches!(&record.what, What::Decided(reason) if has_id(reason))
     });
     if let Some(record) = decided {
-        return Some((record.at, About::Decided(record.seq)));
+        return Some((record.at, FeaturedDecision::Decided(record.seq)));
     }
     let view = world.snapshot(decider)?;
     let mut peers = view.peers.iter().map(|peer| peer.id);
@@ -253,7 +253,7 @@ fn find_decision(world: &World, row: &str) -> Option<(Instant, About)> {
         subject.and_then(|subject| peers.find(|peer| world.host_of(*peer) == Some(subject)));
     let questions = third.map(Why::NotFailed).into_iter().chain([Why::NotElected, Why::Serving]);
     let has_id = |why: &Why| world.why(decider, *why).is_some_and(|answer| answer.card().id == id);
-    Some((world.now(), About::Asked(decider, questions.into_iter().find(has_id)?)))
+    Some((world.now(), FeaturedDecision::Asked(decider, questions.into_iter().find(has_id)?)))
 }
 
 /// The id and port of every refusal so far, to suggest to the author.
@@ -282,10 +282,10 @@ mod tests {
     #[test]
     fn the_plan_uses_the_first_compared_version() {
         let loaded = parse_with("compare redis-8 valkey-9\nbeside L: lost == 0").unwrap();
-        let situation = &loaded.langs[0].1;
+        let situation = &loaded.translations[0].1;
         assert!(situation.plan.config.contains(&("slotscope-like".into(), "redis-8".into())));
-        assert_eq!(situation.beside.as_deref(), Some("valkey-9"));
-        assert_eq!(loaded.beside.as_deref(), Some("L: lost == 0"));
+        assert_eq!(situation.compared_version.as_deref(), Some("valkey-9"));
+        assert_eq!(loaded.compared_outcome.as_deref(), Some("L: lost == 0"));
     }
 
     #[test]

@@ -4,9 +4,9 @@ use slotscope_core::{sim::World, time::Instant};
 
 use super::*;
 use crate::{
-    action::Act,
+    action::LessonAction,
     lesson::model::LinkTarget,
-    predicate::{Facts, Query},
+    predicate::{Query, WorldState},
     text::Span,
 };
 
@@ -47,16 +47,18 @@ fn a_screen_has_text_buttons_and_links() {
         ```leaves-out\nDisks.\n```\n";
     let lesson = parse_screen(body).unwrap();
     let screen = &lesson.screens[0];
-    assert_eq!(screen.told.len(), 2);
-    let spans = &screen.told[0];
+    assert_eq!(screen.paragraphs.len(), 2);
+    let spans = &screen.paragraphs[0];
     assert!(matches!(&spans[1], Span::Term { id, line, .. } if id == "pfail" && !line.is_empty()));
     assert!(matches!(&spans[3], Span::Code { text } if text == "7000"));
     assert!(matches!(&spans[5], Span::Emphasis { text } if text == "twice"));
     assert!(matches!(&spans[7], Span::Run { ask, .. } if ask == "S:node(7000).offset"));
     assert_eq!(screen.command, ["redis-cli -p 7000 PING"]);
-    assert!(screen.deeds[0].breaks() && screen.deeds[0].task.is_none());
-    assert!(screen.deeds[1].task.is_some() && screen.deeds[1].blanks[0].values == ["shoe", "hat"]);
-    assert_eq!(screen.doors[0].to, LinkTarget::Lesson("02".into()));
+    assert!(screen.buttons[0].is_destructive() && screen.buttons[0].task.is_none());
+    assert!(
+        screen.buttons[1].task.is_some() && screen.buttons[1].inputs[0].values == ["shoe", "hat"]
+    );
+    assert_eq!(screen.next_links[0].to, LinkTarget::Lesson("02".into()));
     assert_eq!(screen.checks[0].hints.len(), 1);
     let packed = postcard::to_allocvec(&lesson).unwrap();
     assert_eq!(postcard::from_bytes::<Lesson>(&packed).unwrap(), lesson);
@@ -97,7 +99,7 @@ fn errors_have_their_line_and_cause() {
 fn markdown_and_plan_must_have_the_same_screens() {
     let two = "## One {#one}\n\na\n\n## Two {#two}\n\nb\n";
     let lesson = parse_lesson(two, "screen one\nscreen two\nuntil 3s\nover 1s\n").unwrap();
-    assert_eq!(lesson.screens[1].clock.stretch.over_ms, 1000);
+    assert_eq!(lesson.screens[1].plan.segment.animation_ms, 1000);
     for (screen_plan, line, cause) in [
         ("screen one\n", 12, "no row `screen two`"),
         ("screen one\nscreen three\n", 6, "here the lesson has the screen `two`"),
@@ -127,7 +129,7 @@ fn a_quiz_is_answered_by_the_run_or_by_its_author() {
 #[test]
 fn chinese_lines_join_without_a_space() {
     let lesson = parse_screen("它没有\n回答 `PING`\nfor\nlong\n").unwrap();
-    let spans = &lesson.screens[0].told[0];
+    let spans = &lesson.screens[0].paragraphs[0];
     assert_eq!(spans[0], Span::Text { text: "它没有回答 ".into() });
     assert_eq!(spans[2], Span::Text { text: " for long".into() });
 }
@@ -157,17 +159,17 @@ fn a_plan_may_have_sentinels_beside_a_cluster() {
         client every 100ms keys 100 timeout 1000ms knows 26379,26380\n\
         at 1s command 6380 PING\nat 8s kill 6379\nopen 16s\nscene other\nopen 1s\n";
     let lesson_plan = plan::parse(text).unwrap();
-    assert_eq!(lesson_plan.scenes[1].before.len(), 1, "the application is there, too");
+    assert_eq!(lesson_plan.scenes[1].setup.len(), 1, "the application is there, too");
     let scene = &lesson_plan.scenes[0];
     let mut world = World::new(scene.plan.clone()).unwrap();
-    for (at, line) in &scene.before {
+    for (at, line) in &scene.setup {
         world.seek(*at);
         let act = plan::validate_action(line, &scene.plan).unwrap();
-        let Act::World(actions) = act else { panic!("{act:?}") };
+        let LessonAction::World(actions) = act else { panic!("{act:?}") };
         actions.into_iter().for_each(|action| world.act(action));
     }
     world.seek(Instant::from_millis(16_000));
-    let ask = |query: &str| Query::parse(query).unwrap().of(&world, Instant::ZERO);
+    let ask = |query: &str| Query::parse(query).unwrap().evaluate(&world, Instant::ZERO);
     assert_eq!(ask("S:node(26380).master"), "6380");
     assert_eq!(ask("S:node(6380).role"), "master");
     assert_eq!(ask("T:count(Sentinel{sdown, about:6379, node:26379})"), "1");
@@ -176,22 +178,22 @@ fn a_plan_may_have_sentinels_beside_a_cluster() {
     assert_eq!(ask("L:app(0).errors"), "0", "the cluster was left alone");
     assert_ne!(ask("L:app(1).errors"), "0");
     assert_eq!(ask("S:voters"), "3");
-    assert_eq!(Facts::of(&world).running().count(), 6, "`for all n` means the cluster");
+    assert_eq!(WorldState::capture(&world).running().count(), 6, "`for all n` means the cluster");
 }
 
 #[test]
 fn a_link_leads_to_a_repair_procedure() {
     let lesson = parse_screen("First [check](repair:takeover).\n").unwrap();
     let link = Span::Link { text: "check".into(), to: "#/repairs/takeover".into() };
-    assert_eq!(lesson.screens[0].told[0][1], link);
+    assert_eq!(lesson.screens[0].paragraphs[0][1], link);
     assert_rejected("First [check](repair:none).\n", 10, "no repair procedure `none`");
 }
 
 #[test]
 fn a_fact_link_has_a_line_for_each_version() {
     let lesson = parse_screen("Tell [`all` of them](fact:forget).\n").unwrap();
-    let Span::Fact { id, text, lines } = &lesson.screens[0].told[0][1] else {
-        panic!("{:?}", lesson.screens[0].told)
+    let Span::Fact { id, text, lines } = &lesson.screens[0].paragraphs[0][1] else {
+        panic!("{:?}", lesson.screens[0].paragraphs)
     };
     assert_eq!((id.as_str(), text.as_str()), ("forget", "all of them"));
     assert!(lines[0].starts_with("Redis before 7.2: "), "{lines:?}");

@@ -29,12 +29,12 @@ use self::{
     text::queries,
 };
 use crate::{
-    action::{BEGIN_AGAIN, Filled},
+    action::{BEGIN_AGAIN, Inputs},
     lesson::{
         command_lines,
         model::{Lesson, Quiz, Screen},
-        plan::{Scene, Stretch},
-        runner::{CheckReport, CheckState, Runner},
+        plan::{Scene, Segment},
+        runner::{CheckReport, CheckRunner, CheckState},
     },
     predicate::Query,
     text::Text,
@@ -48,13 +48,13 @@ pub enum Press {
     Answer(usize),
     /// Opens the second quiz after a wrong answer.
     #[serde(rename = "again")]
-    Again,
+    SecondQuiz,
     /// Presses an action button, with the values of its inputs.
     #[serde(rename = "deed")]
-    Deed(usize, Filled),
+    Button(usize, Inputs),
     /// Goes to the next screen without an action.
     #[serde(rename = "on")]
-    On,
+    Next,
     /// A line that was typed beside a task.
     Line(TypedLine),
 }
@@ -83,7 +83,7 @@ pub struct Stop {
     /// The index of the screen.
     pub screen: usize,
     /// The content that is shown.
-    pub face: StopContent,
+    pub content: StopContent,
     /// The index of the run on the stage.
     pub run: usize,
     /// The index of the screen's own run. A quiz may play on another one.
@@ -93,19 +93,19 @@ pub struct Stop {
     /// The time at which the world is paused.
     pub at: Instant,
     /// How long the animation to this stop lasts; 0 for none.
-    pub over_ms: u64,
+    pub animation_ms: u64,
     /// The condition of the stop was met.
-    pub found: bool,
+    pub is_reached: bool,
     /// The state of the reader's client.
-    pub you: Option<ReaderClient>,
+    pub client: Option<ReaderClient>,
     /// The time of each request of that client since the press, and its state after the reply.
-    pub learned: Vec<(Instant, ReaderClient)>,
+    pub client_history: Vec<(Instant, ReaderClient)>,
     /// The fact was put into the wrong column just now.
-    pub missed: bool,
+    pub is_missorted: bool,
     /// The indexes of this screen's buttons that are ticked.
-    pub done: Vec<usize>,
+    pub ticked_buttons: Vec<usize>,
     /// The shell commands that are equivalent to the press.
-    pub typed: Vec<String>,
+    pub shell_lines: Vec<String>,
     /// Each query in the text, with its value at this stop.
     values: Vec<(String, String)>,
 }
@@ -113,7 +113,7 @@ pub struct Stop {
 impl Stop {
     /// The value of a query in the text.
     #[must_use]
-    pub fn number(&self, query: &str) -> Option<&str> {
+    pub fn value(&self, query: &str) -> Option<&str> {
         let found = self.values.iter().find(|(known, _)| known == query);
         found.map(|(_, value)| value.as_str())
     }
@@ -126,7 +126,7 @@ pub struct Player {
     runs: Vec<Run>,
     stops: Vec<Stop>,
     presses: Vec<Press>,
-    runner: Runner,
+    runner: CheckRunner,
     ticks: BTreeSet<String>,
     /// The guess about the whole lesson: screen and answer.
     guess: Option<(usize, usize)>,
@@ -156,10 +156,12 @@ impl Player {
         let scene = lesson.scenes.first().ok_or(PlayerError::NoScenes)?;
         let mut runs = vec![Run::open(0, scene)?];
         let first = lesson.screens.first().ok_or(PlayerError::NoScreens)?;
-        if let Some(at) = first.clock.scene.as_deref().and_then(|name| lesson.scene(Some(name))) {
+        if let Some(at) =
+            first.plan.scene.as_deref().and_then(|name| lesson.scene_index(Some(name)))
+        {
             runs.push(Run::open(at, &lesson.scenes[at])?);
         }
-        let runner = Runner::new(lesson.checks())?;
+        let runner = CheckRunner::new(lesson.checks())?;
         let run = runs.len() - 1;
         let at = runs[run].world.now();
         let face = initial_content(first);
@@ -174,18 +176,18 @@ impl Player {
         };
         player.push_stop(Stop {
             screen: 0,
-            face,
+            content: face,
             run,
             screen_run: run,
             from: at,
             at,
-            over_ms: 0,
-            found: true,
-            you: None,
-            learned: Vec::new(),
-            missed: false,
-            done: Vec::new(),
-            typed: Vec::new(),
+            animation_ms: 0,
+            is_reached: true,
+            client: None,
+            client_history: Vec::new(),
+            is_missorted: false,
+            ticked_buttons: Vec::new(),
+            shell_lines: Vec::new(),
             values: Vec::new(),
         });
         Ok(player)
@@ -224,7 +226,7 @@ impl Player {
 
     /// The present stop.
     #[must_use]
-    pub fn last(&self) -> &Stop {
+    pub fn current_stop(&self) -> &Stop {
         &self.stops[self.stops.len() - 1]
     }
 
@@ -247,7 +249,7 @@ impl Player {
     }
 
     /// Adds ticks from saved progress.
-    pub fn remember(&mut self, ticks: impl IntoIterator<Item = String>) {
+    pub fn restore_ticks(&mut self, ticks: impl IntoIterator<Item = String>) {
         self.ticks.extend(ticks);
     }
 
@@ -279,18 +281,20 @@ impl Player {
     ///
     /// # Errors
     /// The scene does not exist or does not open.
-    pub fn scene(&self, name: &str) -> Result<World, PlayerError> {
-        let index =
-            self.lesson.scene(Some(name)).ok_or_else(|| PlayerError::UnknownScene(name.into()))?;
+    pub fn open_scene(&self, name: &str) -> Result<World, PlayerError> {
+        let index = self
+            .lesson
+            .scene_index(Some(name))
+            .ok_or_else(|| PlayerError::UnknownScene(name.into()))?;
         Run::open(index, &self.lesson.scenes[index]).map(|run| run.world)
     }
 
     /// On the last screen, the comment on the reader's guess about the whole lesson.
     #[must_use]
-    pub fn verdict(&self, stop: &Stop) -> Option<&Text> {
+    pub fn guess_feedback(&self, stop: &Stop) -> Option<&Text> {
         let (screen, choice) =
             self.guess.filter(|_| stop.screen + 1 == self.lesson.screens.len())?;
-        Some(&self.lesson.screens[screen].quizzes.first()?.choices.get(choice)?.why)
+        Some(&self.lesson.screens[screen].quizzes.first()?.choices.get(choice)?.feedback)
     }
 
     /// Advances the current run to `at`, for screens on which the world keeps running.
@@ -309,7 +313,7 @@ impl Player {
         let met = self.runner.checks().iter().filter(|check| check.state == CheckState::Met);
         // A healthy cluster on an earlier screen must not solve a later task. Only album checks can
         // be met early.
-        let upcoming = self.lesson.screens.iter().skip(self.last().screen + 1);
+        let upcoming = self.lesson.screens.iter().skip(self.current_stop().screen + 1);
         let upcoming: Vec<_> = upcoming.flat_map(|screen| &screen.checks).collect();
         let met =
             met.filter(|check| upcoming.iter().all(|later| later.album || later.id != check.id));
@@ -324,17 +328,17 @@ impl Player {
     pub fn press(&mut self, press: &Press) -> Result<(), PlayerError> {
         match press {
             Press::Answer(choice) => self.answer(*choice)?,
-            Press::Again => self.open_second_quiz()?,
-            Press::Deed(index, inputs) => {
-                let buttons = &self.screen(self.last()).deeds;
+            Press::SecondQuiz => self.open_second_quiz()?,
+            Press::Button(index, inputs) => {
+                let buttons = &self.screen(self.current_stop()).buttons;
                 let button = buttons.get(*index).cloned().ok_or(PlayerError::UnknownButton)?;
                 match &button.task {
-                    Some(segment) => self.run_task(*index, &button.acts, inputs, segment)?,
-                    None => self.advance(&button.acts, inputs)?,
+                    Some(segment) => self.run_task(*index, &button.actions, inputs, segment)?,
+                    None => self.advance(&button.actions, inputs)?,
                 }
-                self.record_commands(&button.lines, &button.acts, inputs);
+                self.record_commands(&button.shell_lines, &button.actions, inputs);
             }
-            Press::On => self.advance(&[], &Filled::new())?,
+            Press::Next => self.advance(&[], &Inputs::new())?,
             Press::Line(typed_line) => self.apply_typed_line(typed_line)?,
         }
         self.presses.push(press.clone());
@@ -342,18 +346,18 @@ impl Player {
     }
 
     fn answer(&mut self, choice: usize) -> Result<(), PlayerError> {
-        let mut stop = self.last().clone();
-        let StopContent::Asked(index) = stop.face else { return Err(PlayerError::NoOpenQuiz) };
+        let mut stop = self.current_stop().clone();
+        let StopContent::Asked(index) = stop.content else { return Err(PlayerError::NoOpenQuiz) };
         let quiz = self.screen(&stop).quizzes.get(index).cloned().unwrap_or_default();
         if choice >= quiz.choices.len() {
             return Err(PlayerError::UnknownChoice);
         }
-        stop.typed.clear();
-        if quiz.rule.is_empty() {
+        stop.shell_lines.clear();
+        if quiz.explanation.is_empty() {
             self.guess = Some((stop.screen, choice));
-            return self.enter_next_screen(&[], &Filled::new());
+            return self.enter_next_screen(&[], &Inputs::new());
         }
-        if quiz.sorts {
+        if quiz.is_sort {
             self.sort_fact(stop, (index, choice), &quiz);
             return Ok(());
         }
@@ -361,51 +365,51 @@ impl Player {
             self.runs.push(Run { is_copy: true, ..self.runs[stop.run].clone() });
             stop.run = self.runs.len() - 1;
         }
-        let outcome = self.run_segment(&mut stop, &quiz.acts, &Filled::new(), &quiz.stretch)?;
+        let outcome = self.run_segment(&mut stop, &quiz.actions, &Inputs::new(), &quiz.segment)?;
         let right = self.right_choice(&quiz, stop.run, &outcome)?;
-        stop.face = StopContent::Answered { quiz: index, choice, right };
+        stop.content = StopContent::Answered { quiz: index, choice, right };
         self.push_stop(stop);
-        self.record_commands(&quiz.lines, &quiz.acts, &Filled::new());
+        self.record_commands(&quiz.shell_lines, &quiz.actions, &Inputs::new());
         Ok(())
     }
 
     /// Sorts a fact. The right column opens the next fact, and the wrong column shows the feedback.
     fn sort_fact(&mut self, mut stop: Stop, (index, choice): (usize, usize), quiz: &Quiz) {
         let is_last = index + 1 == self.screen(&stop).quizzes.len();
-        stop.missed = !quiz.choices[choice].right;
-        stop.face = match (stop.missed, is_last) {
+        stop.is_missorted = !quiz.choices[choice].is_right;
+        stop.content = match (stop.is_missorted, is_last) {
             (true, _) => StopContent::Asked(index),
             (false, false) => StopContent::Asked(index + 1),
             (false, true) => StopContent::Answered { quiz: index, choice, right: Some(choice) },
         };
-        (stop.from, stop.over_ms) = (stop.at, 0);
+        (stop.from, stop.animation_ms) = (stop.at, 0);
         self.push_stop(stop);
     }
 
     /// The shell commands that are equivalent to all presses so far.
     #[must_use]
-    pub fn typed(&self) -> Vec<&str> {
-        self.stops.iter().flat_map(|stop| &stop.typed).map(String::as_str).collect()
+    pub fn shell_lines(&self) -> Vec<&str> {
+        self.stops.iter().flat_map(|stop| &stop.shell_lines).map(String::as_str).collect()
     }
 
     /// Stores the shell commands of the last press: `lines`, or else those derived from the
     /// actions.
-    fn record_commands(&mut self, lines: &[String], actions: &[String], inputs: &Filled) {
+    fn record_commands(&mut self, lines: &[String], actions: &[String], inputs: &Inputs) {
         let lines = if lines.is_empty() {
             command_lines::lines(actions, inputs)
         } else {
-            lines.iter().map(|line| crate::action::fill(line, inputs)).collect()
+            lines.iter().map(|line| crate::action::fill_placeholders(line, inputs)).collect()
         };
         if let Some(stop) = self.stops.last_mut() {
-            stop.typed = lines;
+            stop.shell_lines = lines;
         }
     }
 
     /// Replaces the last answer without running again, since the run does not depend on the answer.
     /// The walk test tries all choices this way.
-    pub fn instead(&mut self, other: usize) {
+    pub fn replace_answer(&mut self, other: usize) {
         if let Some(Press::Answer(choice)) = self.presses.last_mut()
-            && let Some(Stop { face: StopContent::Answered { choice: shown, .. }, .. }) =
+            && let Some(Stop { content: StopContent::Answered { choice: shown, .. }, .. }) =
                 self.stops.last_mut()
         {
             (*choice, *shown) = (other, other);
@@ -421,9 +425,9 @@ impl Player {
     ) -> Result<Option<usize>, PlayerError> {
         let mut right = Vec::new();
         for (index, choice) in quiz.choices.iter().enumerate() {
-            let holds = match &choice.holds {
+            let holds = match &choice.predicate {
                 Some(predicate) => self.runs[run].holds(predicate, outcome)?,
-                None => choice.right,
+                None => choice.is_right,
             };
             if holds {
                 right.push(index);
@@ -434,22 +438,22 @@ impl Player {
 
     /// Opens the second quiz, on a run of its own.
     fn open_second_quiz(&mut self) -> Result<(), PlayerError> {
-        let mut stop = self.last().clone();
-        let was_wrong = matches!(stop.face, StopContent::Answered { quiz: 0, choice, right }
+        let mut stop = self.current_stop().clone();
+        let was_wrong = matches!(stop.content, StopContent::Answered { quiz: 0, choice, right }
             if right.is_some_and(|right| right != choice));
         let quiz = self.screen(&stop).quizzes.get(1).filter(|_| was_wrong);
         let scene = quiz.ok_or(PlayerError::NoFollowUpQuiz)?.scene.clone();
-        let run = match scene.and_then(|name| self.lesson.scene(Some(&name))) {
+        let run = match scene.and_then(|name| self.lesson.scene_index(Some(&name))) {
             Some(index) => Run::open(index, &self.lesson.scenes[index])?,
             None => self.runs[stop.run].clone(),
         };
         self.runs.push(run);
         stop.run = self.runs.len() - 1;
-        stop.face = StopContent::Asked(1);
-        stop.typed.clear();
+        stop.content = StopContent::Asked(1);
+        stop.shell_lines.clear();
         stop.at = self.runs[stop.run].world.now();
         stop.from = stop.at;
-        stop.over_ms = 0;
+        stop.animation_ms = 0;
         self.push_stop(stop);
         Ok(())
     }
@@ -458,11 +462,11 @@ impl Player {
         &mut self,
         button: usize,
         actions: &[String],
-        inputs: &Filled,
-        segment: &Stretch,
+        inputs: &Inputs,
+        segment: &Segment,
     ) -> Result<(), PlayerError> {
-        let mut stop = self.last().clone();
-        stop.typed.clear();
+        let mut stop = self.current_stop().clone();
+        stop.shell_lines.clear();
         stop.run = stop.screen_run;
         if actions.iter().any(|action| action == BEGIN_AGAIN) {
             let scene = self.runs[stop.screen_run].scene;
@@ -470,8 +474,8 @@ impl Player {
             stop.run = self.runs.len() - 1;
             stop.screen_run = stop.run;
             stop.at = self.runs[stop.run].world.now();
-            (stop.from, stop.over_ms) = (stop.at, 0);
-            stop.done.clear();
+            (stop.from, stop.animation_ms) = (stop.at, 0);
+            stop.ticked_buttons.clear();
             self.push_stop(stop);
             return Ok(());
         }
@@ -480,15 +484,15 @@ impl Player {
         let is_refused =
             self.screen(&stop).checks.iter().any(|check| check.optional && !check.album)
                 && self.runs[stop.run].holds(r#"T: saw Answer{text:"ERR"}"#, &outcome)?;
-        if !is_refused && !stop.done.contains(&button) {
-            stop.done.push(button);
+        if !is_refused && !stop.ticked_buttons.contains(&button) {
+            stop.ticked_buttons.push(button);
         }
         self.push_stop(stop);
         Ok(())
     }
 
-    fn advance(&mut self, actions: &[String], inputs: &Filled) -> Result<(), PlayerError> {
-        if matches!(self.last().face, StopContent::Asked(_)) {
+    fn advance(&mut self, actions: &[String], inputs: &Inputs) -> Result<(), PlayerError> {
+        if matches!(self.current_stop().content, StopContent::Asked(_)) {
             return Err(PlayerError::QuizOpen);
         }
         self.enter_next_screen(actions, inputs)
@@ -498,14 +502,14 @@ impl Player {
     fn enter_next_screen(
         &mut self,
         actions: &[String],
-        inputs: &Filled,
+        inputs: &Inputs,
     ) -> Result<(), PlayerError> {
-        let before = self.last().clone();
+        let before = self.current_stop().clone();
         let screen = before.screen + 1;
         let next = self.lesson.screens.get(screen).ok_or(PlayerError::LastScreen)?;
-        let screen_plan = next.clock.clone();
+        let screen_plan = next.plan.clone();
         let face = initial_content(next);
-        let scene = self.lesson.scene(screen_plan.scene.as_deref()).ok_or_else(|| {
+        let scene = self.lesson.scene_index(screen_plan.scene.as_deref()).ok_or_else(|| {
             PlayerError::UnknownScene(screen_plan.scene.clone().unwrap_or_default())
         })?;
         let run = if self.runs[before.screen_run].scene == scene {
@@ -518,22 +522,22 @@ impl Player {
         };
         let mut stop = Stop {
             screen,
-            face,
+            content: face,
             run,
             screen_run: run,
-            missed: false,
-            done: Vec::new(),
-            typed: Vec::new(),
+            is_missorted: false,
+            ticked_buttons: Vec::new(),
+            shell_lines: Vec::new(),
             ..before
         };
-        let actions: Vec<String> = actions.iter().chain(&screen_plan.acts).cloned().collect();
-        if actions.is_empty() && screen_plan.stretch.until.is_none() {
+        let actions: Vec<String> = actions.iter().chain(&screen_plan.actions).cloned().collect();
+        if actions.is_empty() && screen_plan.segment.until.is_none() {
             stop.at = self.runs[run].world.now();
             stop.from = stop.at;
-            stop.over_ms = 0;
-            stop.found = true;
+            stop.animation_ms = 0;
+            stop.is_reached = true;
         } else {
-            self.run_segment(&mut stop, &actions, inputs, &screen_plan.stretch)?;
+            self.run_segment(&mut stop, &actions, inputs, &screen_plan.segment)?;
         }
         self.push_stop(stop);
         Ok(())
@@ -544,8 +548,8 @@ impl Player {
         &mut self,
         stop: &mut Stop,
         actions: &[String],
-        inputs: &Filled,
-        segment: &Stretch,
+        inputs: &Inputs,
+        segment: &Segment,
     ) -> Result<Outcome, PlayerError> {
         // Work on a clone, so that an error leaves the run unchanged.
         let mut run = self.runs[stop.run].clone();
@@ -553,25 +557,25 @@ impl Player {
         self.runs[stop.run] = run;
         stop.from = outcome.from;
         stop.at = self.runs[stop.run].world.now();
-        stop.over_ms = segment.over_ms;
-        stop.found = outcome.found;
-        stop.learned.clone_from(&self.runs[stop.run].learned);
+        stop.animation_ms = segment.animation_ms;
+        stop.is_reached = outcome.is_reached;
+        stop.client_history.clone_from(&self.runs[stop.run].client_history);
         Ok(outcome)
     }
 
     fn push_stop(&mut self, mut stop: Stop) {
         let screen = &self.lesson.screens[stop.screen];
         let run = &self.runs[stop.run];
-        stop.you.clone_from(&run.you);
-        stop.values = queries(screen, stop.face)
+        stop.client.clone_from(&run.client);
+        stop.values = queries(screen, stop.content)
             .into_iter()
             .filter_map(|query| {
-                let value = Query::parse(&query).ok()?.of(&run.world, stop.from);
+                let value = Query::parse(&query).ok()?.evaluate(&run.world, stop.from);
                 Some((query, value))
             })
             .collect();
         text::hide_unmet_sentences(screen, &run.world, &mut stop.values);
-        if !matches!(stop.face, StopContent::Asked(_)) {
+        if !matches!(stop.content, StopContent::Asked(_)) {
             let reached = screen.checks.iter().filter(|check| check.clauses.is_empty());
             self.ticks.extend(reached.map(|check| check.id.clone()));
         }

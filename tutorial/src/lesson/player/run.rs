@@ -14,9 +14,9 @@ use slotscope_core::{
 
 use super::PlayerError;
 use crate::{
-    action::{self, Act, Filled, Until},
-    lesson::plan::{Client, Scene, Stretch},
-    predicate::{Env, Event, EventLog, Facts, Predicate, Scope, Source},
+    action::{self, Inputs, LessonAction, Until},
+    lesson::plan::{ClientSetup, Scene, Segment},
+    predicate::{Env, Event, EventLog, Predicate, Scope, Source, WorldState},
 };
 
 /// A stop must be reached within this much simulated time; otherwise the lesson has a bug.
@@ -33,10 +33,10 @@ pub(super) struct Run {
     /// The index of the scene.
     pub(super) scene: usize,
     pub(super) world: World,
-    pub(super) you: Option<ReaderClient>,
+    pub(super) client: Option<ReaderClient>,
     /// The time of each client request since the last press, and the client's state after the
     /// reply.
-    pub(super) learned: Vec<(Instant, ReaderClient)>,
+    pub(super) client_history: Vec<(Instant, ReaderClient)>,
     /// The run is a copy for a quiz. The original stays paused.
     pub(super) is_copy: bool,
 }
@@ -47,25 +47,25 @@ pub struct ReaderClient {
     /// Its slot map.
     pub map: SlotMap,
     /// The server that replied last. It gets the commands that the slot map cannot route.
-    pub last: Addr,
+    pub last_server: Addr,
 }
 
 impl ReaderClient {
-    fn new(client: Client, scene: &Scene) -> Self {
+    fn new(client: ClientSetup, scene: &Scene) -> Self {
         let local = |port: u16| Addr { ip: core::net::Ipv4Addr::LOCALHOST.into(), port };
         let mut ranges = Vec::new();
-        for node in scene.plan.nodes.iter().filter(|_| client.map) {
+        for node in scene.plan.nodes.iter().filter(|_| client.has_slot_map) {
             ranges.extend(node.slots.iter().map(|(from, to)| (*from, *to, local(node.port))));
         }
-        Self { map: SlotMap::of(ranges), last: local(client.knows) }
+        Self { map: SlotMap::of(ranges), last_server: local(client.seed_port) }
     }
 
     fn route(&self, slot: Option<Slot>) -> Addr {
-        slot.and_then(|slot| self.map.owner(slot)).unwrap_or(self.last)
+        slot.and_then(|slot| self.map.owner(slot)).unwrap_or(self.last_server)
     }
 
     fn handle_reply(&mut self, from: Addr, reply: &Value) {
-        self.last = from;
+        self.last_server = from;
         if let Some(map) = SlotMap::from_reply(reply, from) {
             self.map = map;
         }
@@ -81,7 +81,7 @@ pub(super) struct Outcome {
     /// The time of the press.
     pub(super) from: Instant,
     /// The stop's condition was met in time.
-    pub(super) found: bool,
+    pub(super) is_reached: bool,
     /// The sequence number of the segment's first record.
     since: u64,
 }
@@ -90,14 +90,15 @@ impl Run {
     /// Runs a scene up to its opening.
     pub(super) fn open(at: usize, scene: &Scene) -> Result<Self, PlayerError> {
         let world = World::new(scene.plan.clone()).map_err(PlayerError::InvalidPlan)?;
-        let you = scene.you.map(|client| ReaderClient::new(client, scene));
-        let mut run = Self { scene: at, world, you, learned: Vec::new(), is_copy: false };
-        for (at, line) in &scene.before {
+        let you = scene.client.map(|client| ReaderClient::new(client, scene));
+        let mut run =
+            Self { scene: at, world, client: you, client_history: Vec::new(), is_copy: false };
+        for (at, line) in &scene.setup {
             run.world.seek(*at);
-            run.apply_line(line, &Filled::new(), 0)?;
+            run.apply_line(line, &Inputs::new(), 0)?;
         }
         let found = match &scene.open {
-            Until::Passed(ms) => {
+            Until::ElapsedMs(ms) => {
                 run.world.seek(Instant::from_millis(*ms));
                 true
             }
@@ -110,11 +111,11 @@ impl Run {
     pub(super) fn press(
         &mut self,
         action_lines: &[String],
-        inputs: &Filled,
-        segment: &Stretch,
+        inputs: &Inputs,
+        segment: &Segment,
     ) -> Result<Outcome, PlayerError> {
         let from = self.world.now();
-        self.learned.clear();
+        self.client_history.clear();
         self.world.seek(from.plus_ms(PRESS_GAP_MS));
         let since = self.world.next_seq();
         for line in action_lines {
@@ -122,16 +123,16 @@ impl Run {
         }
         let found = match &segment.until {
             None => self.run_until_replied(since),
-            Some(Until::Passed(ms)) => {
+            Some(Until::ElapsedMs(ms)) => {
                 self.world.seek(from.plus_ms(*ms));
                 true
             }
             Some(Until::Holds(condition)) => self.run_until_holds(condition, since)?,
         };
-        if segment.plus_ms > 0 {
-            self.world.seek(self.world.now().plus_ms(segment.plus_ms));
+        if segment.extra_ms > 0 {
+            self.world.seek(self.world.now().plus_ms(segment.extra_ms));
         }
-        Ok(Outcome { from, found, since })
+        Ok(Outcome { from, is_reached: found, since })
     }
 
     /// Whether a predicate holds now. It only sees the events since the press.
@@ -139,27 +140,29 @@ impl Run {
         Ok(PredicateWatcher::new(condition, outcome.since)?.holds(&self.world))
     }
 
-    fn apply_line(&mut self, line: &str, inputs: &Filled, since: u64) -> Result<(), PlayerError> {
+    fn apply_line(&mut self, line: &str, inputs: &Inputs, since: u64) -> Result<(), PlayerError> {
         match action::parse(line, self.world.plan(), inputs)? {
-            Act::World(actions) | Act::Move(actions) => {
+            LessonAction::World(actions) | LessonAction::Move(actions) => {
                 actions.into_iter().for_each(|action| self.world.act(action));
             }
-            Act::Say { follows, words } => self.send_from_client(follows, &words),
-            Act::Wait(Until::Passed(ms)) => self.world.seek(self.world.now().plus_ms(ms)),
-            Act::Wait(Until::Holds(condition)) => {
+            LessonAction::Say { follows, words } => self.send_from_client(follows, &words),
+            LessonAction::Wait(Until::ElapsedMs(ms)) => {
+                self.world.seek(self.world.now().plus_ms(ms));
+            }
+            LessonAction::Wait(Until::Holds(condition)) => {
                 if !self.run_until_holds(&condition, since)? {
                     return Err(PlayerError::WaitTimeout(condition));
                 }
             }
             // The player handles this by opening a new run.
-            Act::BeginAgain => {}
+            LessonAction::BeginAgain => {}
         }
         Ok(())
     }
 
     /// The reader's client sends a command to the server that its map names.
     fn send_from_client(&mut self, follows: bool, command_line: &[String]) {
-        let Some(mut client) = self.you.take() else { return };
+        let Some(mut client) = self.client.take() else { return };
         let args: Vec<&[u8]> = command_line.iter().map(String::as_bytes).collect();
         let key = command::first_key(&args).and_then(|at| command_line.get(at));
         let mut to = client.route(key.map(|key| key_slot(key.as_bytes())));
@@ -171,7 +174,7 @@ impl Run {
             let sent_at = self.world.now();
             let Some(reply) = self.world.ask(host, command_line.to_vec()) else { break };
             client.handle_reply(to, &reply);
-            self.learned.push((sent_at, client.clone()));
+            self.client_history.push((sent_at, client.clone()));
             let Some(next) = redirection(&reply, to).filter(|_| follows) else { break };
             to = next.to;
             if next.asking
@@ -180,11 +183,11 @@ impl Run {
                 self.world.act(Action::Command(host, vec!["ASKING".into()]));
             }
         }
-        self.you = Some(client);
+        self.client = Some(client);
     }
 
     fn host(&self, addr: Addr) -> Option<HostIdx> {
-        action::host(self.world.plan(), addr.port)
+        action::host_by_port(self.world.plan(), addr.port)
     }
 
     /// Runs to the first instant at which the predicate holds. Returns false on timeout.
@@ -235,7 +238,7 @@ struct PredicateWatcher {
 impl PredicateWatcher {
     fn new(condition: &str, since: u64) -> Result<Self, PlayerError> {
         let predicate = Predicate::parse(condition)?;
-        let log = EventLog::new(predicate.names().collect(), since);
+        let log = EventLog::new(predicate.event_names().collect(), since);
         Ok(Self { predicate, log, last: false, is_evaluated: false })
     }
 
@@ -246,7 +249,7 @@ impl PredicateWatcher {
         }
         self.is_evaluated = true;
         let needs_state = matches!(self.predicate.source(), Source::State | Source::Ledger);
-        let facts = if needs_state { Facts::of(world) } else { Facts::default() };
+        let facts = if needs_state { WorldState::capture(world) } else { WorldState::default() };
         let events: &[Event] = self.log.events();
         let scope = Scope { facts: &facts, events, from: Instant::ZERO, until: Instant::NEVER };
         self.last = scope.eval(&self.predicate.expr, &Env::default()).holds();

@@ -9,11 +9,11 @@ impl Player {
     pub fn layers(&self, stop: &Stop) -> Vec<&Layer> {
         let mut layers: Vec<&Layer> = Vec::new();
         for (index, screen) in self.lesson.screens.iter().enumerate().take(stop.screen + 1) {
-            layers.extend(&screen.clock.show);
-            layers.retain(|layer| !screen.clock.hide.contains(layer));
+            layers.extend(&screen.plan.show);
+            layers.retain(|layer| !screen.plan.hide.contains(layer));
             // A second quiz is a new situation, so its layers appear with the question, not with
             // the result.
-            let answered = match stop.face {
+            let answered = match stop.content {
                 StopContent::Answered { quiz, .. } => quiz + 1,
                 StopContent::Told | StopContent::Asked(0) => 0,
                 StopContent::Asked(quiz) => quiz + 1,
@@ -29,30 +29,30 @@ impl Player {
 
     /// The highlights at a stop.
     #[must_use]
-    pub fn points(&self, stop: &Stop) -> &[Highlight] {
+    pub fn highlights(&self, stop: &Stop) -> &[Highlight] {
         let screen = self.screen(stop);
-        match stop.face {
+        match stop.content {
             StopContent::Answered { quiz, .. } | StopContent::Asked(quiz)
-                if screen.quizzes.get(quiz).is_some_and(|quiz| !quiz.point.is_empty())
-                    && (quiz > 0 || stop.face != StopContent::Asked(0)) =>
+                if screen.quizzes.get(quiz).is_some_and(|quiz| !quiz.highlights.is_empty())
+                    && (quiz > 0 || stop.content != StopContent::Asked(0)) =>
             {
-                &screen.quizzes[quiz].point
+                &screen.quizzes[quiz].highlights
             }
-            _ => &screen.clock.point,
+            _ => &screen.plan.highlights,
         }
     }
 
     /// The port of the server whose view is shown at a stop.
     #[must_use]
-    pub fn eyes(&self, stop: &Stop) -> Option<u16> {
+    pub fn viewpoint(&self, stop: &Stop) -> Option<u16> {
         let screen = self.screen(stop);
-        match stop.face {
-            StopContent::Answered { quiz, .. } => match screen.quizzes.get(quiz)?.eyes {
+        match stop.content {
+            StopContent::Answered { quiz, .. } => match screen.quizzes.get(quiz)?.viewpoint {
                 Some(Viewpoint::Node(port)) => Some(port),
                 Some(Viewpoint::All) => None,
-                None => screen.clock.eyes,
+                None => screen.plan.viewpoint,
             },
-            StopContent::Told | StopContent::Asked(_) => screen.clock.eyes,
+            StopContent::Told | StopContent::Asked(_) => screen.plan.viewpoint,
         }
     }
 }

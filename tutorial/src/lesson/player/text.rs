@@ -6,7 +6,7 @@ use slotscope_core::sim::World;
 
 use super::{Player, Press, StopContent, run::holds};
 use crate::{
-    action::Filled,
+    action::Inputs,
     lesson::model::{ActionButton, Screen},
     text::{Span, Text},
 };
@@ -15,7 +15,7 @@ impl Player {
     /// The caption while the world runs to a stop. It is neither the previous stop's text, which is
     /// out of date, nor this stop's text, which is not true yet.
     #[must_use]
-    pub fn meanwhile(&self, stop: usize) -> Text {
+    pub fn caption(&self, stop: usize) -> Text {
         let Some(to) = self.stops.get(stop) else { return Text::new() };
         let from = stop
             .checked_sub(1)
@@ -24,36 +24,36 @@ impl Player {
         let non_empty = |text: &Text| Some(text.clone()).filter(|text| !text.is_empty());
         // The screen's caption only applies when the screen is entered.
         let of_way = from.is_none_or(|(from, _)| from.screen != to.screen);
-        let of_way = non_empty(&screen.meanwhile).filter(|_| of_way);
-        let caption = from.and_then(|(from, press)| match (press, to.face) {
-            (Press::Deed(index, inputs), _) => {
-                let button = self.screen(from).deeds.get(*index)?;
-                non_empty(&button.meanwhile)
+        let of_way = non_empty(&screen.caption).filter(|_| of_way);
+        let caption = from.and_then(|(from, press)| match (press, to.content) {
+            (Press::Button(index, inputs), _) => {
+                let button = self.screen(from).buttons.get(*index)?;
+                non_empty(&button.caption)
                     .or_else(|| of_way.clone())
                     .or_else(|| Some(label_with_inputs(button, inputs)))
             }
             (Press::Answer(_), StopContent::Answered { quiz, .. }) => {
                 let quiz = screen.quizzes.get(quiz)?;
-                non_empty(&quiz.meanwhile).or_else(|| non_empty(&quiz.question))
+                non_empty(&quiz.caption).or_else(|| non_empty(&quiz.question))
             }
             // A button without actions also has a label, such as "Let time pass".
-            (Press::On, _) => of_way.clone().or_else(|| {
-                let buttons = &self.screen(from).deeds;
+            (Press::Next, _) => of_way.clone().or_else(|| {
+                let buttons = &self.screen(from).buttons;
                 buttons
                     .iter()
                     .find(|button| button.task.is_none())
                     .map(|button| button.label.clone())
             }),
-            (Press::Answer(_) | Press::Again | Press::Line(_), _) => of_way.clone(),
+            (Press::Answer(_) | Press::SecondQuiz | Press::Line(_), _) => of_way.clone(),
         });
         caption.unwrap_or_else(|| vec![Span::Text { text: screen.title.clone() }])
     }
 }
 
 /// A button's label, followed by the picked values.
-fn label_with_inputs(button: &ActionButton, inputs: &Filled) -> Text {
+fn label_with_inputs(button: &ActionButton, inputs: &Inputs) -> Text {
     let mut label = button.label.clone();
-    if button.blanks.iter().any(|input| input.picks) {
+    if button.inputs.iter().any(|input| input.is_picker) {
         label.extend(inputs.iter().map(|(_, pick)| Span::Text { text: format!(" {pick}") }));
     }
     label
@@ -66,10 +66,10 @@ pub fn texts(screen: &Screen, content: StopContent) -> Vec<&Text> {
     match content {
         StopContent::Asked(index) => {
             if index == 0 {
-                all.extend(&screen.told);
+                all.extend(&screen.paragraphs);
             }
             if let Some(quiz) = screen.quizzes.get(index) {
-                all.extend([&quiz.lead, &quiz.question]);
+                all.extend([&quiz.intro, &quiz.question]);
                 all.extend(quiz.choices.iter().map(|choice| &choice.text));
             }
             return all;
@@ -77,18 +77,20 @@ pub fn texts(screen: &Screen, content: StopContent) -> Vec<&Text> {
         StopContent::Answered { quiz, choice, right } => {
             if let Some(quiz) = screen.quizzes.get(quiz) {
                 let is_wrong = right.is_some_and(|right| right != choice);
-                all.extend(quiz.choices.get(choice).filter(|_| is_wrong).map(|choice| &choice.why));
-                all.push(&quiz.rule);
+                all.extend(
+                    quiz.choices.get(choice).filter(|_| is_wrong).map(|choice| &choice.feedback),
+                );
+                all.push(&quiz.explanation);
             }
         }
-        StopContent::Told => all.extend(&screen.told),
+        StopContent::Told => all.extend(&screen.paragraphs),
     }
-    all.extend(screen.beats.iter().map(|moment| &moment.text));
+    all.extend(screen.timeline.iter().map(|moment| &moment.text));
     let tasks = screen.checks.iter().filter(|check| !check.clauses.is_empty() && !check.album);
-    all.extend(tasks.map(|check| &check.words));
-    all.extend(screen.deeds.iter().map(|button| &button.label));
-    all.extend(screen.doors.iter().map(|link| &link.label));
-    all.push(&screen.leaves_out);
+    all.extend(tasks.map(|check| &check.text));
+    all.extend(screen.buttons.iter().map(|button| &button.label));
+    all.extend(screen.next_links.iter().map(|link| &link.label));
+    all.push(&screen.simplifications);
     all
 }
 
@@ -101,7 +103,7 @@ pub(super) fn queries(screen: &Screen, content: StopContent) -> BTreeSet<String>
     });
     let mut all: BTreeSet<String> = inline.collect();
     if !matches!(content, StopContent::Asked(_)) {
-        all.extend(screen.beats.iter().map(|moment| moment.ask.clone()));
+        all.extend(screen.timeline.iter().map(|moment| moment.query.clone()));
     }
     all
 }
@@ -113,7 +115,7 @@ pub(super) fn hide_unmet_sentences(
     values: &mut Vec<(String, String)>,
 ) {
     let mut has_match = false;
-    for span in screen.told.iter().flatten() {
+    for span in screen.paragraphs.iter().flatten() {
         let Span::Run { ask, .. } = span else { continue };
         let Some(all) = ask.strip_prefix("if:") else { continue };
         if !has_match

@@ -38,57 +38,59 @@ pub struct TypedLine {
     pub actions: Vec<(u64, Action)>,
     /// How long it took.
     #[serde(rename = "lasts_us")]
-    pub lasts_us: u64,
+    pub duration_us: u64,
 }
 
 impl TypedLine {
     /// The longest that a line may take, because it is replayed whenever its lesson opens.
-    pub const LASTS_MAX_MS: u64 = 180_000;
+    pub const MAX_DURATION_MS: u64 = 180_000;
 }
 
 impl Player {
     /// Whether the current stop accepts typed lines: it has task buttons, no open quiz, and is not
     /// in free play.
     #[must_use]
-    pub fn takes_lines(&self) -> bool {
-        let screen = self.screen(self.last());
-        let has_tasks = screen.deeds.iter().any(|button| button.task.is_some());
-        has_tasks && !screen.clock.free && !matches!(self.last().face, StopContent::Asked(_))
+    pub fn accepts_lines(&self) -> bool {
+        let screen = self.screen(self.current_stop());
+        let has_tasks = screen.buttons.iter().any(|button| button.task.is_some());
+        has_tasks
+            && !screen.plan.is_free_play
+            && !matches!(self.current_stop().content, StopContent::Asked(_))
     }
 
     /// Identifies the current screen and run. A shell session ends when this value changes.
     #[must_use]
-    pub fn bench(&self) -> (usize, usize) {
-        (self.last().screen, self.last().screen_run)
+    pub fn shell_session_key(&self) -> (usize, usize) {
+        (self.current_stop().screen, self.current_stop().screen_run)
     }
 
     /// The request that runs this line at the current stop.
     #[must_use]
-    pub fn attempt(&self, line: &str, lang: Lang, is_first: bool) -> LineRequest {
-        let world = &self.runs[self.last().screen_run].world;
+    pub fn line_request(&self, line: &str, lang: Lang, is_first: bool) -> LineRequest {
+        let world = &self.runs[self.current_stop().screen_run].world;
         let (plan, journal) = (world.plan().clone(), world.journal().to_vec());
         let at = world.now().plus_ms(PRESS_GAP_MS);
         LineRequest { line: line.into(), lang: lang.id().into(), is_first, plan, journal, at }
     }
 
     pub(super) fn apply_typed_line(&mut self, typed_line: &TypedLine) -> Result<(), PlayerError> {
-        if !self.takes_lines() || typed_line.lasts_us / 1000 > TypedLine::LASTS_MAX_MS {
+        if !self.accepts_lines() || typed_line.duration_us / 1000 > TypedLine::MAX_DURATION_MS {
             return Err(PlayerError::LineRejected);
         }
-        let mut stop = self.last().clone();
+        let mut stop = self.current_stop().clone();
         let world = &mut self.runs[stop.screen_run].world;
         stop.from = world.now();
         let start = stop.from.plus_ms(PRESS_GAP_MS).as_micros();
-        let after = |us: u64| Instant::from_micros(start + us.min(typed_line.lasts_us));
+        let after = |us: u64| Instant::from_micros(start + us.min(typed_line.duration_us));
         for (us, action) in &typed_line.actions {
             world.seek(after(*us).max(world.now()));
             world.act(action.clone());
         }
-        world.seek(after(typed_line.lasts_us));
-        (stop.run, stop.at, stop.found) = (stop.screen_run, world.now(), true);
-        stop.over_ms = if typed_line.lasts_us == 0 { 0 } else { ANIMATION_MS };
-        stop.learned.clear();
-        stop.typed = vec![typed_line.line.clone()];
+        world.seek(after(typed_line.duration_us));
+        (stop.run, stop.at, stop.is_reached) = (stop.screen_run, world.now(), true);
+        stop.animation_ms = if typed_line.duration_us == 0 { 0 } else { ANIMATION_MS };
+        stop.client_history.clear();
+        stop.shell_lines = vec![typed_line.line.clone()];
         self.push_stop(stop);
         Ok(())
     }

@@ -7,7 +7,7 @@ use super::{
     report::{CheckState, ClauseReport},
 };
 use crate::predicate::{
-    Env, Evaluation, Event, Facts, Mode, Moment, Pattern, Predicate, Scope, Source,
+    Env, Evaluation, Event, Mode, Moment, Pattern, Predicate, Scope, Source, WorldState,
 };
 
 /// A clause, with its results so far.
@@ -30,7 +30,7 @@ impl TrackedClause {
     /// holds.
     pub(super) fn judge(
         &mut self,
-        facts: &Facts,
+        facts: &WorldState,
         events: &[Event],
         envs: &mut Vec<Env>,
     ) -> ClauseReport {
@@ -61,15 +61,15 @@ impl TrackedClause {
         ClauseReport {
             state,
             predicate: self.predicate.text().into(),
-            seen: evaluation.seen,
-            wanted: evaluation.wanted,
+            actual: evaluation.actual,
+            expected: evaluation.expected,
             nearest: evaluation.nearest,
             left_ms,
         }
     }
 
     /// The span of time that counts, and whether it has begun.
-    fn span(&self, facts: &Facts, events: &[Event], env: &Env) -> ((Instant, Instant), bool) {
+    fn span(&self, facts: &WorldState, events: &[Event], env: &Env) -> ((Instant, Instant), bool) {
         let all = Scope { facts, events, from: Instant::ZERO, until: Instant::NEVER };
         let begin = |since: &Option<Pattern>| match since {
             None => Some(Instant::ZERO),

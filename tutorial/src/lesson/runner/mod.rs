@@ -19,17 +19,17 @@ use self::clause::TrackedClause;
 pub use self::report::{CheckReport, CheckState, ClauseReport};
 use crate::{
     lesson::model::Check,
-    predicate::{Env, EventLog, Facts, Predicate, PredicateError, Source, is_in_history},
+    predicate::{Env, EventLog, Predicate, PredicateError, Source, WorldState, is_in_history},
 };
 
 /// Evaluates checks against one run.
 #[derive(Clone, Debug)]
-pub struct Runner {
+pub struct CheckRunner {
     checks: Vec<TrackedCheck>,
     reports: Vec<CheckReport>,
     needs_state: bool,
     log: EventLog,
-    facts: Facts,
+    facts: WorldState,
     /// The last record read, to detect a fork.
     last_record: Option<Record>,
     now: Instant,
@@ -41,7 +41,7 @@ struct TrackedCheck {
     clauses: Vec<TrackedClause>,
 }
 
-impl Runner {
+impl CheckRunner {
     /// A runner for the checks that have clauses.
     ///
     /// # Errors
@@ -53,17 +53,17 @@ impl Runner {
             let track = |clause: &String| Predicate::parse(clause).map(TrackedClause::new);
             let clauses = check.clauses.iter().map(track).collect::<Result<_, _>>()?;
             tracked_checks.push(TrackedCheck { optional: check.optional, clauses });
-            reports.push(CheckReport::unseen(check));
+            reports.push(CheckReport::new(check));
         }
         let predicates = || tracked_checks.iter().flat_map(|w| &w.clauses).map(|c| &c.predicate);
-        let names = predicates().flat_map(Predicate::names).collect();
+        let names = predicates().flat_map(Predicate::event_names).collect();
         let needs_state =
             predicates().any(|p| matches!(p.source(), Source::State | Source::Ledger));
         Ok(Self {
             reports,
             needs_state,
             log: EventLog::new(names, 0),
-            facts: Facts::default(),
+            facts: WorldState::default(),
             last_record: None,
             now: Instant::ZERO,
             checks: tracked_checks,
@@ -79,7 +79,7 @@ impl Runner {
             let last = world.next_seq().checked_sub(1);
             self.last_record = last.and_then(|last| world.records(last).first().cloned());
             if self.needs_state {
-                self.facts = Facts::of(world);
+                self.facts = WorldState::capture(world);
             }
         } else if world.now() == self.now {
             return;
@@ -90,7 +90,7 @@ impl Runner {
     }
 
     /// The checks that have clauses, in the order of the lesson, as of the last
-    /// [`Runner::observe`].
+    /// [`CheckRunner::observe`].
     #[must_use]
     pub fn checks(&self) -> &[CheckReport] {
         &self.reports

@@ -26,9 +26,9 @@ pub struct ClauseReport {
     /// The source text of the predicate.
     pub predicate: String,
     /// The actual value.
-    pub seen: String,
+    pub actual: String,
     /// The expected value.
-    pub wanted: String,
+    pub expected: String,
     /// The last matching event, or the end of the longest partial match.
     pub nearest: Option<Moment>,
     /// For a `never … for` clause whose period has begun, the remaining time.
@@ -56,7 +56,7 @@ impl CheckReport {
     }
 
     /// The report before the first evaluation.
-    pub(super) fn unseen(check: &crate::lesson::model::Check) -> Self {
+    pub(super) fn new(check: &crate::lesson::model::Check) -> Self {
         Self { id: check.id.clone(), state: CheckState::NotYet, met_at: None, clauses: Vec::new() }
     }
 }

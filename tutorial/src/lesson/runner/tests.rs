@@ -3,10 +3,10 @@
 use slotscope_core::{sim::Ledger, time::Instant};
 
 use super::{CheckState, clause::TrackedClause};
-use crate::predicate::{Env, Event, Facts, Predicate, Value};
+use crate::predicate::{Env, Event, Predicate, Value, WorldState};
 
-fn facts(at_ms: u64, lost: u64) -> Facts {
-    let mut facts = Facts::default();
+fn facts(at_ms: u64, lost: u64) -> WorldState {
+    let mut facts = WorldState::default();
     facts.now = Instant::from_millis(at_ms);
     facts.ledgers = vec![Ledger { lost, ..Ledger::default() }];
     facts

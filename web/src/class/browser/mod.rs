@@ -39,7 +39,10 @@ pub(super) async fn save_results(api: Api, lang: Lang) {
     if let Ok(ResultsCsv { csv }) = api.get(&format!("?lang={}", lang.id())).await {
         let today = Date::new_0();
         let (year, month, day) = (today.get_full_year(), today.get_month() + 1, today.get_date());
-        platform::save(&format!("slotscope-class-{year}-{month:02}-{day:02}.csv"), csv.as_bytes());
+        platform::download(
+            &format!("slotscope-class-{year}-{month:02}-{day:02}.csv"),
+            csv.as_bytes(),
+        );
     } else if let Some(window) = web_sys::window() {
         window.alert_with_message(&tr!(lang, "error-save-results")).ok();
     }
@@ -57,7 +60,7 @@ pub(super) fn open_speaker_window() {
 
 /// Stores a language, and reloads the page without the query, which could override it.
 pub(super) fn switch_language(lang: Lang) {
-    platform::remember("lang", lang.id());
+    platform::store("lang", lang.id());
     if let Some(location) = web_sys::window().map(|window| window.location()) {
         if platform::query().is_empty() { location.reload() } else { location.set_search("") }.ok();
     }

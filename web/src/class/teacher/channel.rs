@@ -46,7 +46,7 @@ impl Action {
     #[must_use]
     pub fn teach_from_start(fragment: &str) -> Self {
         if fragment.starts_with("#/learn/") {
-            Self::Teach(format!("{fragment}?at={}", Progress::default().written()))
+            Self::Teach(format!("{fragment}?at={}", Progress::default().encode()))
         } else {
             Self::Teach(fragment.into())
         }

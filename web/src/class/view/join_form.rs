@@ -30,7 +30,7 @@ pub(super) fn JoinForm(props: &JoinFormProps) -> Html {
     let name = use_node_ref();
     use_effect_with((code.clone(), name.clone()), |inputs| {
         let (code, name) = inputs.clone();
-        set_input_value(&name, &platform::remembered(STORED_NAME).unwrap_or_default());
+        set_input_value(&name, &platform::load(STORED_NAME).unwrap_or_default());
         fill_code_from_url(&code, &name);
         // Scanning the QR code while this page is open changes only the fragment.
         let listener = web_sys::window().map(|window| {

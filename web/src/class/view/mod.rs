@@ -35,12 +35,12 @@ pub fn current_route() -> Option<ClassRoute> {
 
 /// Mounts a class page.
 pub fn start(route: ClassRoute) {
-    platform::show_panics();
+    platform::install_panic_hook();
     let Some(root) = platform::root() else { return };
     let tag = setting("lang").or_else(|| platform::languages().into_iter().next());
     let lang = tag.as_deref().and_then(Lang::of_tag).unwrap_or_default();
     // The embedded page reads its language from storage.
-    platform::remember("lang", lang.id());
+    platform::store("lang", lang.id());
     // A projector needs the contrast of a white background.
     let theme = if route == ClassRoute::Teacher { Theme::Light } else { preferred_theme() };
     if let (Some(document), Some(html)) = (root.owner_document(), root.parent_element()) {
@@ -63,12 +63,15 @@ pub fn start(route: ClassRoute) {
 }
 
 fn preferred_theme() -> Theme {
-    let system =
-        if platform::media("(prefers-color-scheme: dark)") { Theme::Dark } else { Theme::Light };
-    setting("theme").as_deref().and_then(Theme::of_id).unwrap_or(system)
+    let system = if platform::matches_media("(prefers-color-scheme: dark)") {
+        Theme::Dark
+    } else {
+        Theme::Light
+    };
+    setting("theme").as_deref().and_then(Theme::from_id).unwrap_or(system)
 }
 
 /// A setting from the URL's query, or else from storage.
 fn setting(name: &str) -> Option<String> {
-    Query(&platform::query()).value(name).map(String::from).or_else(|| platform::remembered(name))
+    Query(&platform::query()).value(name).map(String::from).or_else(|| platform::load(name))
 }

@@ -42,7 +42,7 @@ impl Component for StudentPage {
 
     fn create(ctx: &Context<Self>) -> Self {
         let mut component = Self {
-            state: Student::new(ctx.props().lang, platform::remembered),
+            state: Student::new(ctx.props().lang, platform::load),
             page: EmbeddedPage::new(ctx.link().callback(Msg::Frame)),
             worker: Worker::default(),
             countdown_end_ms: None,
@@ -130,7 +130,7 @@ impl StudentPage {
             }),
             Cmd::Poll => spawn_local(api.poll(link.callback(Msg::Polled))),
             // Without storage, the student has to join again after a reload.
-            Cmd::Store(key, value) => _ = platform::remember(key, &value),
+            Cmd::Store(key, value) => _ = platform::store(key, &value),
             Cmd::Frame(request) => self.page.send(request),
             Cmd::Submit(submission) => {
                 let latest = Rc::clone(&self.latest_submission);

@@ -182,7 +182,7 @@ impl Projector {
                 Msg::Reported(run, Box::new(report.and_then(|report| Ok((report, drills?)))))
             }),
             Cmd::FindChoices(poll_id, request) => link.send_future(async move {
-                let random = usize::try_from(platform::seed()).unwrap_or_default();
+                let random = usize::try_from(platform::random_seed()).unwrap_or_default();
                 Msg::ChoicesFound(
                     poll_id,
                     request.find(async |job| run_job(&worker, job).await, random).await,

@@ -155,7 +155,7 @@ impl Drills {
         let ports = staged.flat_map(|staged| &staged.highlighted_ports);
         Staging {
             layers: Some(LAYERS.into()),
-            points: ports.copied().map(Highlight::Node).collect(),
+            highlights: ports.copied().map(Highlight::Node).collect(),
             ringed: true,
             since: Instant::NEVER,
             ..Staging::default()
@@ -202,7 +202,7 @@ impl Drills {
 }
 
 impl Page {
-    pub(super) fn in_drill(&mut self, msg: DrillMsg) -> Vec<Cmd> {
+    pub(super) fn update_drill(&mut self, msg: DrillMsg) -> Vec<Cmd> {
         if !matches!(self.route, Route::Drills { .. }) {
             return Vec::new();
         }
@@ -212,17 +212,17 @@ impl Page {
             DrillMsg::Retry => self.drills.enqueue(Action::Refresh),
             DrillMsg::Seek(at) => self.replay_drill(at..at),
             DrillMsg::Replay(range) => self.replay_drill(range),
-            DrillMsg::TogglePlay { .. } if self.play.playing => self.replay_drill(now..now),
+            DrillMsg::TogglePlay { .. } if self.playback.playing => self.replay_drill(now..now),
             DrillMsg::TogglePlay { end } if now < end => self.replay_drill(now..end),
             DrillMsg::TogglePlay { end } => self.replay_drill(Instant::ZERO..end),
             DrillMsg::CopyLink => {
-                self.notice = Some(Notice::Copied { carried: 0, left_out: 0 });
-                return vec![Cmd::CopyLink(self.route.fragment()), Cmd::CloseNotice];
+                self.notice = Some(Notice::LinkCopied { included: 0, left_out: 0 });
+                return vec![Cmd::CopyLink(self.route.fragment()), Cmd::CloseNoticeLater];
             }
             DrillMsg::CopyPostMortem => {
                 if let Some(Screen::Debrief(debrief)) = &self.drills.screen {
                     self.notice = Some(Notice::TextCopied);
-                    return vec![Cmd::Copy(debrief.post_mortem.clone()), Cmd::CloseNotice];
+                    return vec![Cmd::Copy(debrief.post_mortem.clone()), Cmd::CloseNoticeLater];
                 }
             }
             DrillMsg::Response(response) => match *response {
@@ -235,40 +235,40 @@ impl Page {
 
     fn replay_drill(&mut self, Range { start, end }: Range<Instant>) {
         (self.drills.has_seeked, self.drills.seek_target) = (true, Some(start));
-        self.dress_stage();
+        self.update_staging();
         let speed = if end.ms_since(start) > SHORT_REPLAY_MS { "5" } else { "2" };
-        self.play.speed = Speed::of_id(speed).unwrap_or_default();
-        (self.play.playing, self.play.until) = (start < end, Some(end));
+        self.playback.speed = Speed::from_id(speed).unwrap_or_default();
+        (self.playback.playing, self.playback.until) = (start < end, Some(end));
     }
 
     fn apply_drill_update(&mut self, update: DrillUpdate) -> Vec<Cmd> {
         let DrillUpdate { address, screen, focus, scene, progress } = update;
-        let mut cmds = Vec::from_iter(progress.map(|text| Cmd::Remember(DRILLS_KEY.into(), text)));
+        let mut cmds = Vec::from_iter(progress.map(|text| Cmd::Store(DRILLS_KEY.into(), text)));
         match self.drills.in_flight.take() {
-            Some(InFlight::Foreground) => cmds.push(Cmd::ShowDrill(focus)),
+            Some(InFlight::Foreground) => cmds.push(Cmd::RevealDrillOutput(focus)),
             Some(InFlight::Background) => {}
             Some(InFlight::Stale) | None => return cmds,
         }
         let route = Route::Drills { id: address.id.clone(), run: address.run.clone() };
         if route != self.route {
-            cmds.push(Cmd::Readdress(route.fragment()));
+            cmds.push(Cmd::ReplaceFragment(route.fragment()));
             self.route = route;
         }
         match scene {
             Some(scene) => self.stage_drill(address, scene),
-            None => self.play.playing = false,
+            None => self.playback.playing = false,
         }
         self.drills.screen = Some(screen);
         cmds
     }
 
     fn stage_drill(&mut self, address: DrillAddress, scene: Scene) {
-        let staged = StagedRun { address, at: scene.at, highlighted_ports: scene.ringed };
+        let staged = StagedRun { address, at: scene.at, highlighted_ports: scene.highlighted };
         let previous = self.drills.staged.as_ref();
         if previous.is_none_or(|previous| previous.address != staged.address) {
-            match Sim::open(scene.plan, &scene.journal, Instant::ZERO) {
+            match Sim::replay(scene.plan, &scene.journal, Instant::ZERO) {
                 Ok(sim) => {
-                    self.change(sim);
+                    self.switch_run(sim);
                     self.run.is_from_drill = true;
                 }
                 Err(error) => self.notice = Some(Notice::error(error)),
@@ -279,8 +279,8 @@ impl Page {
             return;
         }
         (self.drills.seek_target, self.drills.staged) = (Some(staged.at), Some(staged));
-        self.play.playing = false;
-        self.dress_stage();
+        self.playback.playing = false;
+        self.update_staging();
     }
 }
 

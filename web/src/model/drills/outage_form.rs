@@ -38,7 +38,7 @@ impl OutageForm {
                 outage.died.retain(|other| *other != port);
             }
             OutageMsg::ServerToggled(port) => outage.died.push(port),
-            OutageMsg::PermanentToggled => outage.is_for_good ^= true,
+            OutageMsg::PermanentToggled => outage.is_permanent ^= true,
         }
     }
 
@@ -54,6 +54,6 @@ impl OutageForm {
     #[must_use]
     pub fn start_fragment(&self) -> Option<String> {
         (!self.outage.died.is_empty())
-            .then(|| new_run_fragment(Source::Own(self.outage.clone()), Variant::default()))
+            .then(|| new_run_fragment(Source::Pasted(self.outage.clone()), Variant::default()))
     }
 }

@@ -1,6 +1,6 @@
 //! Drills through the model and the worker together, without a browser.
 
-use slotscope_tutorial::drill::{Folder, Messages, Opened, Recording, Step, Verdict};
+use slotscope_tutorial::drill::{DecodedRecording, Folder, Messages, Recording, Step, Verdict};
 
 use super::*;
 use crate::{
@@ -44,7 +44,7 @@ impl BrowserTab {
     fn respond(&mut self, job: PlayDrill) {
         let update = self.worker.run(job).unwrap();
         for cmd in self.page.update(Msg::Drill(DrillMsg::Response(Box::new(Ok(update))))) {
-            if let Cmd::Remember(_, text) = cmd {
+            if let Cmd::Store(_, text) = cmd {
                 self.stored = text;
             }
         }
@@ -69,7 +69,7 @@ impl BrowserTab {
     }
 
     fn navigate(&mut self, fragment: String) {
-        self.send(Msg::Went(fragment));
+        self.send(Msg::UrlChanged(fragment));
     }
 
     fn command(&mut self, command: Command) {
@@ -82,7 +82,7 @@ impl BrowserTab {
 
     /// Enters a line from a class page, without running the worker.
     fn queue_line(&mut self, line: &str) {
-        self.page.update(Msg::Wished(FrameRequest::Drill(Command::Line(line.into()))));
+        self.page.update(Msg::FrameRequest(FrameRequest::Drill(Command::Line(line.into()))));
     }
 
     fn finish_after(&mut self, lines: &[&str]) {
@@ -116,7 +116,7 @@ impl BrowserTab {
 
     fn recording(&self) -> Recording {
         let Route::Drills { run: Some(run), .. } = &self.page.route else { panic!("no run") };
-        let Opened::Whole(recording) = Recording::open(run) else { panic!("{run}") };
+        let DecodedRecording::Complete(recording) = Recording::decode(run) else { panic!("{run}") };
         recording
     }
 }
@@ -153,8 +153,8 @@ fn a_harmful_line_is_priced_and_a_retry_starts_before_it() {
     assert_eq!(tab.stored, "08 quiet 2\n");
     tab.navigate("#/drills".into());
     let verdicts: Vec<Verdict> = tab.list().drills.iter().filter_map(|drill| drill.best).collect();
-    assert_eq!((verdicts.len(), tab.list().drills.len()), (1, Folder::shelf().len()));
-    assert_eq!(verdicts[0].say(Messages(Lang::En)), "Quiet night");
+    assert_eq!((verdicts.len(), tab.list().drills.len()), (1, Folder::built_in().len()));
+    assert_eq!(verdicts[0].label(Messages(Lang::En)), "Quiet night");
 }
 
 #[test]
@@ -178,13 +178,13 @@ fn lines_typed_ahead_are_queued_and_clear_keeps_the_history() {
 #[test]
 fn a_student_follows_the_teacher_in_another_language_and_stores_nothing() {
     let [mut teacher, mut student] = ["#/drills/08"; 2].map(BrowserTab::open);
-    student.send(Msg::LangChosen(Lang::Zh));
+    student.send(Msg::SetLang(Lang::Zh));
     let last_line = |tab: &BrowserTab| tab.page.drills.report().unwrap().last_line.clone().unwrap();
     for command in
         [Command::Line("redis-cli -p 7005 DBSIZE".into()), Command::Hint, Command::Finish]
     {
         teacher.command(command);
-        student.navigate(teacher.page.place().unwrap());
+        student.navigate(teacher.page.position_fragment().unwrap());
         assert_eq!(last_line(&student), last_line(&teacher));
         assert_eq!(student.recording(), teacher.recording());
     }
@@ -197,7 +197,7 @@ fn a_response_after_navigating_away_is_stored_but_not_shown() {
     let mut tab = BrowserTab::open("#/drills/08");
     tab.queue_line("app");
     let late = tab.next_job().unwrap();
-    tab.page.update(Msg::Went("#/drills".into()));
+    tab.page.update(Msg::UrlChanged("#/drills".into()));
     tab.respond(late);
     assert_eq!(tab.page.route.fragment(), "#/drills");
     tab.send(Msg::Drill(DrillMsg::Retry));
@@ -216,7 +216,7 @@ fn the_stage_costs_time_once_and_does_not_reveal_the_future() {
     assert_eq!(tab.recording().steps, [Step::Stage]);
     assert_eq!(tab.page.now().as_millis(), tab.incident().report.now_ms);
     assert_eq!(tab.page.run.sim.end(), tab.page.now());
-    assert!(tab.page.staging.points.is_empty());
+    assert!(tab.page.staging.highlights.is_empty());
 }
 
 #[test]
@@ -266,15 +266,18 @@ fn a_pasted_outage_is_played_but_neither_stored_nor_shared_with_a_class() {
     tab.navigate(form.start_fragment().unwrap());
     tab.finish_after(&["app"]);
     assert_eq!((tab.debrief().report.drill.as_str(), tab.stored.as_str()), ("own", ""));
-    assert_eq!(tab.page.place().unwrap(), "#/drills");
-    assert_eq!(tab.page.update(Msg::Wished(FrameRequest::Run)), [Cmd::Tell(FrameEvent::Private)]);
+    assert_eq!(tab.page.position_fragment().unwrap(), "#/drills");
+    assert_eq!(
+        tab.page.update(Msg::FrameRequest(FrameRequest::Run)),
+        [Cmd::PostToParent(FrameEvent::Private)]
+    );
 }
 
 #[test]
 fn a_class_gets_reports_and_a_preview_does_not_change_the_run() {
     let (mut tab, mut worker) = (BrowserTab::open("#/drills/08"), WorkerState::default());
     for lang in Lang::ALL {
-        assert_eq!(worker.run(ListDrills { lang }).unwrap().len(), Folder::shelf().len());
+        assert_eq!(worker.run(ListDrills { lang }).unwrap().len(), Folder::built_in().len());
     }
     let before = tab.page.route.fragment();
     let preview = worker
@@ -299,7 +302,7 @@ fn a_debrief_names_its_procedures_and_the_lab_notes_that_its_cluster_is_from_a_d
     assert_eq!(tab.debrief().procedures[0].id, "start-server");
     assert!(!format!("{:?}", tab.debrief()).contains("[repair:"));
     for (fragment, notice) in [("#/learn", None), ("#/lab", Some(Notice::FromDrill))] {
-        tab.page.update(Msg::Went(fragment.into()));
+        tab.page.update(Msg::UrlChanged(fragment.into()));
         assert_eq!(tab.page.notice, notice);
     }
 }

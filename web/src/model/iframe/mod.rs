@@ -108,13 +108,13 @@ impl Direction {
 impl Page {
     /// The URL fragment that takes another page to this position. `None` while a lesson is loading.
     #[must_use]
-    pub fn place(&self) -> Option<String> {
+    pub fn position_fragment(&self) -> Option<String> {
         if self.is_pasted_outage() {
             return Some(Route::Drills { id: None, run: None }.fragment());
         }
         let Route::Lesson { id, .. } = &self.route else { return Some(self.route.fragment()) };
         self.lesson.player.as_ref().filter(|player| player.lesson().id == *id)?;
-        let at = Some(self.lesson.progress().written());
+        let at = Some(self.lesson.progress().encode());
         Some(Route::Lesson { id: id.clone(), at }.fragment())
     }
 
@@ -123,30 +123,30 @@ impl Page {
     pub fn intercept_for_class(&self, msg: &Msg) -> Option<FrameEvent> {
         let FrameMode::Following { .. } = self.frame_mode else { return None };
         match msg {
-            Msg::NodeChosen(host) => self.intercept_press(&self.answer_of(*host)?),
+            Msg::NodeClicked(host) => self.intercept_press(&self.quiz_answer_for(*host)?),
             Msg::Lesson(LessonMsg::Pressed(press)) => self.intercept_press(press),
-            Msg::Sent(Route::Map | Route::Lab { .. })
+            Msg::Navigate(Route::Map | Route::Lab { .. })
             | Msg::Lesson(
-                LessonMsg::Skipped
+                LessonMsg::SkipAnimation
                 | LessonMsg::Back
-                | LessonMsg::Forth
-                | LessonMsg::TakenUp
-                | LessonMsg::StartedOver
-                | LessonMsg::Door(_),
+                | LessonMsg::Forward
+                | LessonMsg::ResumeTask
+                | LessonMsg::StartOver
+                | LessonMsg::FollowLink(_),
             ) => Some(FrameEvent::Blocked),
             _ => None,
         }
     }
 
-    pub(super) fn wished(&mut self, request: FrameRequest) -> Vec<Cmd> {
+    pub(super) fn handle_frame_request(&mut self, request: FrameRequest) -> Vec<Cmd> {
         match request {
             FrameRequest::SetMode(mode) => {
                 self.frame_mode = mode;
                 Vec::new()
             }
-            FrameRequest::Navigate(fragment) => vec![Cmd::Address(fragment)],
+            FrameRequest::Navigate(fragment) => vec![Cmd::Navigate(fragment)],
             FrameRequest::Redirect(fragment) => vec![Cmd::Redirect(fragment)],
-            FrameRequest::Run => vec![Cmd::Tell(self.run_for_teacher())],
+            FrameRequest::Run => vec![Cmd::PostToParent(self.run_for_teacher())],
             FrameRequest::Answer(choice) => match self.open_quiz() {
                 Some(quiz) if choice < quiz.choices.len() => self.press(&Press::Answer(choice)),
                 // The question was answered while the request was in transit.
@@ -155,8 +155,8 @@ impl Page {
             FrameRequest::Clicker(direction) => {
                 self.clicker_msg(direction).map(|msg| self.update(msg)).unwrap_or_default()
             }
-            FrameRequest::Drill(command) => self.in_drill(DrillMsg::Command(command)),
-            FrameRequest::ReplayDrill(range) => self.in_drill(DrillMsg::Replay(range)),
+            FrameRequest::Drill(command) => self.update_drill(DrillMsg::Command(command)),
+            FrameRequest::ReplayDrill(range) => self.update_drill(DrillMsg::Replay(range)),
         }
     }
 
@@ -164,9 +164,9 @@ impl Page {
         match press {
             Press::Answer(choice) => Some(FrameEvent::Guessed(*choice)),
             // Students may try values of their own in text fields, such as the name of a key.
-            Press::Deed(index, _) => {
-                let button = self.lesson.screen()?.deeds.get(*index)?;
-                button.blanks.iter().all(|blank| blank.picks).then_some(FrameEvent::Blocked)
+            Press::Button(index, _) => {
+                let button = self.lesson.screen()?.buttons.get(*index)?;
+                button.inputs.iter().all(|blank| blank.is_picker).then_some(FrameEvent::Blocked)
             }
             _ => Some(FrameEvent::Blocked),
         }
@@ -174,17 +174,21 @@ impl Page {
 
     fn clicker_msg(&self, direction: Direction) -> Option<Msg> {
         let is_forward = direction == Direction::Forward;
-        let button = self.main_button().filter(|_| is_forward && self.lesson.motion.is_none());
+        let button = self.main_button().filter(|_| is_forward && self.lesson.transition.is_none());
         if let Some(button) = button {
             Some(Msg::Lesson(button.msg))
         } else if self.overlay == Some(Overlay::Blank) {
-            Some(Msg::Overlaid(None))
-        } else if self.is_on_wall() {
-            Some(Msg::Clock(if is_forward { ClockMsg::On } else { ClockMsg::Back }))
+            Some(Msg::SetOverlay(None))
+        } else if self.is_lab_projected() {
+            Some(Msg::Clock(if is_forward {
+                ClockMsg::ClickerForward
+            } else {
+                ClockMsg::ClickerBack
+            }))
         } else if matches!(self.route, Route::Lab { .. }) || self.lesson.is_free() {
             Some(Msg::Clock(if is_forward { ClockMsg::Next } else { ClockMsg::Previous }))
         } else {
-            (!is_forward && self.route.is_told()).then_some(Msg::Lesson(LessonMsg::Back))
+            (!is_forward && self.route.is_lesson()).then_some(Msg::Lesson(LessonMsg::Back))
         }
     }
 
@@ -192,9 +196,9 @@ impl Page {
         match self.route {
             Route::Drills { .. } if self.is_pasted_outage() => FrameEvent::Private,
             Route::Drills { .. } => FrameEvent::Run(self.route.fragment()),
-            _ if self.tells_addresses(ShareScope::Run) => FrameEvent::Private,
+            _ if self.reveals_addresses(ShareScope::Run) => FrameEvent::Private,
             _ => FrameEvent::Run(
-                Route::Lab { run: Some(self.run.packed(ShareScope::Run)) }.fragment(),
+                Route::Lab { run: Some(self.run.encode_link(ShareScope::Run)) }.fragment(),
             ),
         }
     }

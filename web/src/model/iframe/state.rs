@@ -94,7 +94,7 @@ impl Page {
     #[must_use]
     pub fn frame_state(&self, messages: &Messages) -> Option<FrameState> {
         Some(FrameState {
-            fragment: self.place()?,
+            fragment: self.position_fragment()?,
             next_label: self.main_button_label(messages),
             lesson: self.lesson_screen_state(),
             drill: self.drill_screen_state(),
@@ -102,15 +102,15 @@ impl Page {
     }
 
     pub(super) fn open_quiz(&self) -> Option<&Quiz> {
-        let StopContent::Asked(index) = self.lesson.stop()?.face else { return None };
-        self.lesson.screen()?.quizzes.get(index).filter(|_| self.route.is_told())
+        let StopContent::Asked(index) = self.lesson.stop()?.content else { return None };
+        self.lesson.screen()?.quizzes.get(index).filter(|_| self.route.is_lesson())
     }
 
     fn lesson_screen_state(&self) -> Option<LessonScreenState> {
-        let player = self.lesson.player.as_ref().filter(|_| self.route.is_told())?;
+        let player = self.lesson.player.as_ref().filter(|_| self.route.is_lesson())?;
         let stop = self.lesson.stop()?;
         let (id, screen) = (player.lesson().id.clone(), player.screen(stop).id.clone());
-        let is_animating = self.lesson.motion.is_some() || self.lesson.working;
+        let is_animating = self.lesson.transition.is_some() || self.lesson.is_computing;
         let question = self.open_quiz().filter(|_| !is_animating).map(|quiz| {
             let id = format!("{id}/{screen}/{}", render_text(&quiz.question, stop));
             LessonQuestion {
@@ -122,7 +122,7 @@ impl Page {
                     .collect(),
             }
         });
-        let phase = match stop.face {
+        let phase = match stop.content {
             StopContent::Told => Phase::Text,
             StopContent::Asked(_) => Phase::Asked,
             StopContent::Answered { .. } => Phase::Answered,
@@ -147,9 +147,9 @@ fn incident_state(incident: &Incident, messages: drill::Messages) -> DrillScreen
     let control = |id, command, cost_ms: Option<u64>| {
         let label = match cost_ms {
             Some(ms) => {
-                format!("{} {}", messages.say(id), messages.count("page-seconds", ms / 1000))
+                format!("{} {}", messages.text(id), messages.count("page-seconds", ms / 1000))
             }
-            None => messages.say(id),
+            None => messages.text(id),
         };
         (label, FrameRequest::Drill(command))
     };
@@ -174,10 +174,10 @@ fn debrief_state(
 ) -> DrillScreenState {
     let controls = vec![
         (
-            messages.say(debrief.replay_label_id()),
+            messages.text(debrief.replay_label_id()),
             FrameRequest::ReplayDrill(debrief.replay.clone()),
         ),
-        (messages.say("page-try-again"), FrameRequest::Navigate(debrief.links.retry.clone())),
+        (messages.text("page-try-again"), FrameRequest::Navigate(debrief.links.retry.clone())),
     ];
     let line_costs = debrief.priced_lines.iter().filter_map(|line| {
         let price = line.price.as_ref()?;
@@ -193,8 +193,8 @@ fn debrief_state(
 /// Plain text, with the numbers of this run filled in.
 fn render_text(text: &[Span], stop: &Stop) -> String {
     let parts = text.iter().map(|span| match span {
-        Span::Run { text, ask } => stop.number(ask).unwrap_or(text),
-        _ => span.words(),
+        Span::Run { text, ask } => stop.value(ask).unwrap_or(text),
+        _ => span.text(),
     });
     parts.collect::<String>().trim().into()
 }

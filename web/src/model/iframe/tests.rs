@@ -13,7 +13,7 @@ use crate::{
 
 fn lab() -> Page {
     let mut page = Page::new(Settings::default(), 42).unwrap();
-    page.update(Msg::Went("#/lab".into()));
+    page.update(Msg::UrlChanged("#/lab".into()));
     page
 }
 
@@ -21,11 +21,11 @@ fn lab() -> Page {
 fn a_run_is_handed_in_without_a_notice() {
     let mut page = lab();
     page.act(Action::Kill(HostIdx(2)));
-    let cmds = page.update(Msg::Wished(FrameRequest::Run));
-    let [Cmd::Tell(FrameEvent::Run(link))] = cmds.as_slice() else { panic!("{cmds:?}") };
+    let cmds = page.update(Msg::FrameRequest(FrameRequest::Run));
+    let [Cmd::PostToParent(FrameEvent::Run(link))] = cmds.as_slice() else { panic!("{cmds:?}") };
     assert_eq!(page.notice, None);
     let mut other = lab();
-    other.update(Msg::Went(link.clone()));
+    other.update(Msg::UrlChanged(link.clone()));
     assert!(!other.run.picture.is_up(HostIdx(2)));
 }
 
@@ -33,35 +33,42 @@ fn a_run_is_handed_in_without_a_notice() {
 fn a_pasted_cluster_is_not_handed_in() {
     const NODES: &str = include_str!("../../../../core/tests/cluster-nodes/redis-7.0-failed.txt");
     let mut page = lab();
-    for msg in [FormMsg::Opened(FormKind::Own), FormMsg::Filled(0, NODES.into()), FormMsg::Done] {
+    for msg in [
+        FormMsg::Open(FormKind::PastedCluster),
+        FormMsg::SetField(0, NODES.into()),
+        FormMsg::Submit,
+    ] {
         page.update(Msg::Form(msg));
     }
-    assert_eq!(page.update(Msg::Wished(FrameRequest::Run)), [Cmd::Tell(FrameEvent::Private)]);
+    assert_eq!(
+        page.update(Msg::FrameRequest(FrameRequest::Run)),
+        [Cmd::PostToParent(FrameEvent::Private)]
+    );
 }
 
 #[test]
 fn an_answer_counts_once_and_the_fragment_reproduces_it() {
     let (mut teacher, mut student) = (at_lesson("09", None), at_lesson("09", None));
-    (teacher.settings.still, student.settings.still) = (true, true);
-    let start = teacher.place().unwrap();
-    teacher.update(Msg::Went("#/learn/09?at=first".into()));
-    let asked = teacher.place();
-    teacher.update(Msg::Wished(FrameRequest::Answer(9)));
-    assert_eq!((teacher.place(), &teacher.notice), (asked.clone(), &None));
-    teacher.update(Msg::Wished(FrameRequest::Answer(0)));
-    let answered = teacher.place();
-    teacher.update(Msg::Wished(FrameRequest::Answer(1)));
+    (teacher.settings.reduced_motion, student.settings.reduced_motion) = (true, true);
+    let start = teacher.position_fragment().unwrap();
+    teacher.update(Msg::UrlChanged("#/learn/09?at=first".into()));
+    let asked = teacher.position_fragment();
+    teacher.update(Msg::FrameRequest(FrameRequest::Answer(9)));
+    assert_eq!((teacher.position_fragment(), &teacher.notice), (asked.clone(), &None));
+    teacher.update(Msg::FrameRequest(FrameRequest::Answer(0)));
+    let answered = teacher.position_fragment();
+    teacher.update(Msg::FrameRequest(FrameRequest::Answer(1)));
     assert_ne!(answered, asked);
-    assert_eq!((teacher.place(), &teacher.notice), (answered.clone(), &None));
-    student.update(Msg::Went(answered.unwrap()));
+    assert_eq!((teacher.position_fragment(), &teacher.notice), (answered.clone(), &None));
+    student.update(Msg::UrlChanged(answered.unwrap()));
     assert_eq!(
         (screen(&student), student.run.picture.digest),
         ("first", teacher.run.picture.digest)
     );
-    student.update(Msg::Went(start));
+    student.update(Msg::UrlChanged(start));
     assert_eq!(screen(&student), "spares");
-    student.update(Msg::Went("#/learn/10".into()));
-    assert_eq!(student.place(), None);
+    student.update(Msg::UrlChanged("#/learn/10".into()));
+    assert_eq!(student.position_fragment(), None);
 }
 
 #[test]
@@ -71,24 +78,24 @@ fn a_following_student_can_guess_but_not_move() {
     assert_eq!(page.intercept_for_class(&answer), None);
     page.frame_mode = FrameMode::Following { guess: None };
     assert_eq!(page.intercept_for_class(&answer), Some(FrameEvent::Guessed(1)));
-    for msg in [LessonMsg::Pressed(Press::On), LessonMsg::Back, LessonMsg::StartedOver] {
+    for msg in [LessonMsg::Pressed(Press::Next), LessonMsg::Back, LessonMsg::StartOver] {
         assert_eq!(page.intercept_for_class(&Msg::Lesson(msg)), Some(FrameEvent::Blocked));
     }
-    assert_eq!(page.intercept_for_class(&Msg::Lesson(LessonMsg::SeenAgain)), None);
+    assert_eq!(page.intercept_for_class(&Msg::Lesson(LessonMsg::ReplayAnimation)), None);
 }
 
 #[test]
 fn the_clicker_advances_to_a_question_but_never_answers_it() {
     let (mut page, messages) = (at_lesson("09", None), Messages::new(Lang::En));
-    page.settings.still = true;
+    page.settings.reduced_motion = true;
     assert!(page.frame_state(&messages).unwrap().next_label.unwrap().contains("7002"));
     for _ in 0..10 {
-        page.update(Msg::Wished(FrameRequest::Clicker(Direction::Forward)));
+        page.update(Msg::FrameRequest(FrameRequest::Clicker(Direction::Forward)));
     }
     let state = page.frame_state(&messages).unwrap();
     let question = state.question().unwrap();
     assert!(question.id.starts_with("09/first/") && state.next_label.is_none());
     assert_eq!(question.answers[..2], ["7005", "7006"]);
-    page.update(Msg::Wished(FrameRequest::Clicker(Direction::Back)));
+    page.update(Msg::FrameRequest(FrameRequest::Clicker(Direction::Back)));
     assert_eq!(screen(&page), "agree");
 }

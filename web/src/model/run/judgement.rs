@@ -17,9 +17,9 @@ pub struct Judgement {
     /// The last outage of the first application, from its first error to its last.
     pub outage_ms: u64,
     /// The last election that was won.
-    pub took_over: Option<Mark>,
+    pub last_election: Option<Mark>,
     /// The requested invariants, and whether each holds.
-    pub promises: Vec<(Invariant, InvariantState)>,
+    pub invariants: Vec<(Invariant, InvariantState)>,
 }
 
 impl Run {
@@ -34,8 +34,8 @@ impl Run {
             errors: sum(|app| app.errors),
             lost: sum(|app| app.lost),
             outage_ms: history.outage(0, now).map_or(0, |(first, last)| last.ms_since(first)),
-            took_over: past.find(|mark| mark.kind == MarkKind::Elected).copied(),
-            promises: promises
+            last_election: past.find(|mark| mark.kind == MarkKind::Elected).copied(),
+            invariants: promises
                 .iter()
                 .map(|invariant| (*invariant, self.sim.world().keeps(*invariant)))
                 .collect(),

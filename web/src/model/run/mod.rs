@@ -22,11 +22,11 @@ use slotscope_tutorial::{Layer, Situation, diagnose::incident::Fact};
 
 use super::{
     CounterfactualSearch, Forecast, Form, LabTask, NextPress, Route, Settings, Tool, WhyQuestion,
-    act,
+    quick_actions,
 };
 use crate::{
     scene::{
-        self, Details, Scene, Staging, layout::DESK, message_animations::MessageAnimations,
+        self, LayerData, Scene, Staging, layout::DESKTOP, message_animations::MessageAnimations,
         sentinels, two_machines,
     },
     source::{
@@ -48,7 +48,7 @@ pub struct Run {
     /// The other branches.
     pub branches: Branches,
     /// The branch or twin that is shown for comparison.
-    pub beside: Option<Box<Beside>>,
+    pub beside: Option<Box<ComparedRun>>,
     /// The situation that the run was opened from.
     pub situation: Option<Situation>,
     /// The known and the assumed facts, if the run was rebuilt from logs.
@@ -56,16 +56,16 @@ pub struct Run {
     /// The task that a lesson has set.
     pub lab_task: Option<LabTask>,
     /// How many actions came from a lesson or a situation rather than from the reader.
-    pub(super) known: usize,
+    pub(super) scripted_actions: usize,
 
     /// The moment on the screen.
     pub picture: Picture,
     /// The layout of the stage.
     pub scene: Scene,
     /// Further data for the visible layers.
-    pub details: Details,
+    pub details: LayerData,
     /// The messages that are being animated.
-    pub air: MessageAnimations,
+    pub animations: MessageAnimations,
     /// Records before this one have already been animated.
     pub(super) seen_seq: u64,
     /// The last mark that was announced to screen readers.
@@ -74,15 +74,15 @@ pub struct Run {
     /// The selected machine.
     pub selected: Option<HostIdx>,
     /// The node whose view of the cluster is shown; `None` for the real state.
-    pub eyes: Option<HostIdx>,
+    pub observer: Option<HostIdx>,
     /// Only this node's log lines.
-    pub log_of: Option<HostIdx>,
+    pub log_filter: Option<HostIdx>,
     /// What the Why card shows.
-    pub asked: Option<WhyQuestion>,
+    pub question: Option<WhyQuestion>,
     /// The lost write whose card was open at the last action, to show whether the action saved it.
-    pub tried: Option<WhyQuestion>,
+    pub retried_loss: Option<WhyQuestion>,
     /// The search for a change that would alter the decision on the card.
-    pub turning: CounterfactualSearch,
+    pub counterfactual: CounterfactualSearch,
     /// When the outcome on the card became inevitable.
     pub forecast: Forecast,
     /// The card that was open in each branch when the reader left it.
@@ -93,23 +93,23 @@ pub struct Run {
     /// The open form.
     pub form: Option<Form>,
     /// The shell commands that are equivalent to the reader's last action.
-    pub echo: Vec<String>,
+    pub equivalent_commands: Vec<String>,
     /// What the next press of a clicker does.
-    pub coming: Option<NextPress>,
+    pub next_press: Option<NextPress>,
     /// Whether it is the run of a drill, and the Lab has not said so yet.
     pub is_from_drill: bool,
     /// The times at which the clicker has paused.
-    pub stops: Vec<Instant>,
+    pub clicker_stops: Vec<Instant>,
 }
 
 /// A run that is shown beside another one, and follows its clock.
 #[derive(Debug)]
-pub struct Beside {
+pub struct ComparedRun {
     /// The run.
     pub run: Run,
     /// The offset of its clock. Branches of one run share their time. Different clusters are
     /// aligned at their first fault.
-    pub later_us: i64,
+    pub offset_us: i64,
     /// Whether it is the same run under another version, and so gets every action too.
     pub is_twin: bool,
 }
@@ -120,8 +120,8 @@ impl Run {
     pub fn new(mut sim: Sim) -> Self {
         let picture = sim.picture();
         Self {
-            scene: scene::build(&picture, sim.history(), None, &DESK),
-            known: sim.world().journal().len(),
+            scene: scene::build(&picture, sim.history(), None, &DESKTOP),
+            scripted_actions: sim.world().journal().len(),
             seen_seq: sim.world().next_seq(),
             sim,
             picture,
@@ -131,22 +131,22 @@ impl Run {
             is_from_drill: false,
             facts: Vec::new(),
             lab_task: None,
-            details: Details::default(),
-            air: MessageAnimations::default(),
+            details: LayerData::default(),
+            animations: MessageAnimations::default(),
             announced: None,
             selected: None,
-            eyes: None,
-            log_of: None,
-            asked: None,
-            tried: None,
-            turning: CounterfactualSearch::default(),
+            observer: None,
+            log_filter: None,
+            question: None,
+            retried_loss: None,
+            counterfactual: CounterfactualSearch::default(),
             forecast: Forecast::default(),
             cards: BTreeMap::new(),
             tool: Tool::None,
             form: None,
-            echo: Vec::new(),
-            coming: None,
-            stops: Vec::new(),
+            equivalent_commands: Vec::new(),
+            next_press: None,
+            clicker_stops: Vec::new(),
         }
     }
 
@@ -164,52 +164,55 @@ impl Run {
 
     /// The time that the run beside this one must show.
     #[must_use]
-    pub fn there(&self) -> Instant {
-        let later_us = self.beside.as_ref().map_or(0, |beside| beside.later_us);
+    pub fn other_time(&self) -> Instant {
+        let later_us = self.beside.as_ref().map_or(0, |beside| beside.offset_us);
         Instant::from_micros(self.sim.now().as_micros().saturating_add_signed(later_us))
     }
 
     /// Recomputes everything that is drawn, also for the run beside this one.
-    pub(super) fn look(&mut self, settings: &Settings, route: &Route, staging: &Staging) {
+    pub(super) fn refresh(&mut self, settings: &Settings, route: &Route, staging: &Staging) {
         self.picture = self.sim.picture();
         let (history, is_lab) = (self.sim.history(), matches!(route, Route::Lab { .. }));
-        let pair = sentinels::is_one(&self.picture).then(|| settings.pair());
+        let pair = sentinels::has_sentinels(&self.picture).then(|| settings.pair());
         let frame = match pair {
             Some(pair) => &pair.cluster,
             None if is_lab => settings.lab_frame(),
             None => settings.frame(staging.shows(&Layer::Nodes)),
         };
-        let frame = scene::Frame { seats: staging.seats().unwrap_or(frame.seats), ..*frame };
-        self.scene = scene::build(&self.picture, history, self.eyes, &frame);
+        let frame = scene::Frame {
+            min_sectors: staging.planned_masters().unwrap_or(frame.min_sectors),
+            ..*frame
+        };
+        self.scene = scene::build(&self.picture, history, self.observer, &frame);
         if let Some(pair) = pair {
-            sentinels::arrange(&mut self.scene, &self.picture, history, &pair.watched);
+            sentinels::arrange(&mut self.scene, &self.picture, history, &pair.sentinel);
         }
         if is_lab {
-            self.scene.believe(&self.picture);
+            self.scene.apply_viewpoint(&self.picture);
         }
-        if let Some((ports, has_machines)) = staging.apart() {
+        if let Some((ports, has_machines)) = staging.two_machines() {
             two_machines::arrange(&mut self.scene, ports, has_machines);
         }
-        self.details = Details::of(staging, &self.picture, history, self.sim.world());
+        self.details = LayerData::collect(staging, &self.picture, history, self.sim.world());
         self.announced = history.mark_before(self.picture.now.plus_ms(1));
         if let Some(beside) = &mut self.beside {
-            beside.run.look(settings, route, staging);
+            beside.run.refresh(settings, route, staging);
         }
     }
 
     /// Resets the animations after the time has changed other than by playing.
-    pub(super) fn jumped(&mut self) {
-        self.coming = None;
-        self.air.clear();
+    pub(super) fn after_seek(&mut self) {
+        self.next_press = None;
+        self.animations.clear();
         self.seen_seq = self.sim.world().next_seq();
-        if let Some(other) = self.bring_along() {
-            other.jumped();
+        if let Some(other) = self.sync_other() {
+            other.after_seek();
         }
     }
 
     /// Brings the run beside this one to the same moment.
-    pub(super) fn bring_along(&mut self) -> Option<&mut Self> {
-        let there = self.there();
+    pub(super) fn sync_other(&mut self) -> Option<&mut Self> {
+        let there = self.other_time();
         let other = &mut self.beside.as_mut()?.run;
         other.sim.seek(there);
         Some(other)
@@ -217,7 +220,7 @@ impl Run {
 
     /// Animates the messages that were sent since the last frame, except those that had arrived by
     /// `began`.
-    pub(super) fn take_off(
+    pub(super) fn animate_messages(
         &mut self,
         staging: &Staging,
         screen_ms: f64,
@@ -234,26 +237,26 @@ impl Run {
         let end = hops.partition_point(|h| h.seq < upto);
         let hops: Vec<Hop> = hops[..end]
             .iter()
-            .filter(|hop| staging.follows(hop.kind, port(hop.from), port(hop.to)))
+            .filter(|hop| staging.shows_heartbeat(hop.kind, port(hop.from), port(hop.to)))
             .filter(|hop| began.is_none_or(|began| hop.arrives_at > began))
             .copied()
             .collect();
-        self.air.take_off(&hops, self.sim.now(), screen_ms, speed);
-        let items = history.items();
+        self.animations.add_messages(&hops, self.sim.now(), screen_ms, speed);
+        let items = history.records();
         let first = items.partition_point(|r| r.seq < from);
         let last = items.partition_point(|r| r.seq < upto);
-        self.air.take_off_clients(&items[first..last], screen_ms, speed > 4.0);
+        self.animations.add_requests(&items[first..last], screen_ms, speed > 4.0);
     }
 
     /// Animates the attempts to connect to a blocked port.
-    pub(super) fn knock(&mut self, screen_ms: f64) {
+    pub(super) fn animate_blocked_dials(&mut self, screen_ms: f64) {
         let side = |host: HostIdx| self.scene.sides.get(usize::from(host.0));
-        for from in self.picture.each() {
+        for from in self.picture.all_hosts() {
             let peers = self.picture.view(from).into_iter().flat_map(|view| &view.peers);
             for peer in peers.filter(|peer| peer.handshake && !peer.linked) {
                 let to = peer.addr.and_then(|addr| self.picture.by_port(addr.port));
                 if let Some(to) = to.filter(|to| side(*to) != side(from)) {
-                    self.air.knock(from, to, screen_ms);
+                    self.animations.add_refused_connection(from, to, screen_ms);
                 }
             }
         }
@@ -261,12 +264,13 @@ impl Run {
 
     /// Applies actions at the current time.
     pub(super) fn act(&mut self, actions: Vec<Action>) {
-        self.coming = None;
-        self.tried = self.asked.filter(|card| matches!(card, WhyQuestion::Loss(..)));
+        self.next_press = None;
+        self.retried_loss = self.question.filter(|card| matches!(card, WhyQuestion::LostWrite(..)));
         let now = self.sim.now();
-        self.stops.retain(|stop| *stop <= now);
-        self.echo = actions.iter().filter_map(|a| act::command_for(a, &self.picture)).collect();
-        self.drop_card();
+        self.clicker_stops.retain(|stop| *stop <= now);
+        self.equivalent_commands =
+            actions.iter().filter_map(|a| quick_actions::command_for(a, &self.picture)).collect();
+        self.invalidate_card();
         for action in actions {
             self.act_on_twin(&action);
             self.branches.act(&mut self.sim, action);
@@ -274,48 +278,48 @@ impl Run {
     }
 
     /// Saves the open card, for when the reader returns to this branch.
-    pub(super) fn leave_card(&mut self) {
-        if let Some(asked) = self.asked {
-            self.cards.insert(self.branches.here.id, asked);
+    pub(super) fn save_card(&mut self) {
+        if let Some(asked) = self.question {
+            self.cards.insert(self.branches.current.id, asked);
         }
     }
 
     /// Invalidates the card if its record lies in the future: after an action or an undo, that
     /// sequence number means another record.
-    pub(super) fn drop_card(&mut self) {
-        if matches!(self.asked, Some(WhyQuestion::Record(seq)) if seq >= self.sim.world().next_seq())
+    pub(super) fn invalidate_card(&mut self) {
+        if matches!(self.question, Some(WhyQuestion::Record(seq)) if seq >= self.sim.world().next_seq())
         {
-            self.asked = Some(WhyQuestion::Gone);
+            self.question = Some(WhyQuestion::Obsolete);
         }
     }
 
     /// Shows a branch beside this run. Returns the time at which the reader left that branch, on
     /// this run's clock.
-    pub(super) fn put_beside(&mut self, id: u32) -> Option<Instant> {
-        self.stand_alone();
+    pub(super) fn compare_with(&mut self, id: u32) -> Option<Instant> {
+        self.end_comparison();
         let at = self.branches.others.iter().position(|branch| branch.origin.id == id)?;
         let Branch { origin, sim, left_at } = self.branches.others.remove(at);
         let is_same = sim.world().plan() == self.sim.world().plan();
         let later_us = if is_same { 0 } else { first_fault_us(&sim) - first_fault_us(&self.sim) };
         let mut run = Self::new(sim);
-        run.branches.here = origin;
-        self.beside = Some(Box::new(Beside { run, later_us, is_twin: false }));
+        run.branches.current = origin;
+        self.beside = Some(Box::new(ComparedRun { run, offset_us: later_us, is_twin: false }));
         Some(Instant::from_micros(left_at.as_micros().saturating_add_signed(-later_us)))
     }
 
     /// Ends the comparison. A branch returns to the list, and a twin is dropped.
-    pub(super) fn stand_alone(&mut self) {
+    pub(super) fn end_comparison(&mut self) {
         let Some(beside) = self.beside.take().filter(|beside| !beside.is_twin) else { return };
         let Self { sim, branches, .. } = beside.run;
         let left_at = sim.now();
-        self.branches.others.push(Branch { origin: branches.here, sim, left_at });
+        self.branches.others.push(Branch { origin: branches.current, sim, left_at });
         self.branches.others.sort_by_key(|branch| branch.origin.id);
     }
 
     /// The branches to keep when another run takes the stage. They include this run if the reader
     /// has acted in it.
-    pub(super) fn set_aside(mut self) -> Branches {
-        self.branches.set_aside(self.sim, self.known);
+    pub(super) fn into_branches(mut self) -> Branches {
+        self.branches.set_aside(self.sim, self.scripted_actions);
         self.branches
     }
 }

@@ -6,26 +6,26 @@ use super::Run;
 use crate::{
     model::ShareScope,
     source::{
-        branches::{Origin, parting},
-        link::{self, Future},
+        branches::{Origin, divergence_time},
+        link::{self, LinkedBranch},
         picture::Picture,
-        sim::{Sim, StartError, like_of},
+        sim::{Sim, StartError, plan_version},
     },
 };
 
 impl Run {
     /// The other runs that a link carries beside this one.
     #[must_use]
-    pub fn carried(&self, scope: ShareScope) -> Vec<Future> {
-        let future = |sim: &Sim, origin: &Origin, left_at| Future {
+    pub fn shared_branches(&self, scope: ShareScope) -> Vec<LinkedBranch> {
+        let future = |sim: &Sim, origin: &Origin, left_at| LinkedBranch {
             plan: Some(sim.world().plan()).filter(|own| *own != self.sim.world().plan()).cloned(),
             journal: sim.world().journal().to_vec(),
-            parted: origin.parted,
+            forked_at: origin.forked_at,
             left_at,
         };
         let mut all = Vec::new();
-        if let Some(other) = self.other().filter(|_| scope != ShareScope::Excerpt) {
-            all.push(future(&other.sim, &other.branches.here, other.sim.now()));
+        if let Some(other) = self.other().filter(|_| scope != ShareScope::Embed) {
+            all.push(future(&other.sim, &other.branches.current, other.sim.now()));
         }
         if scope == ShareScope::All {
             for branch in &self.branches.others {
@@ -36,16 +36,16 @@ impl Run {
     }
 
     /// Encodes the run at its current time.
-    pub fn packed(&mut self, scope: ShareScope) -> String {
+    pub fn encode_link(&mut self, scope: ShareScope) -> String {
         // Finish all events of this instant, as opening the link will.
         self.sim.seek(self.sim.now());
         let world = self.sim.world();
-        link::pack(&link::Run {
+        link::encode(&link::Run {
             plan: world.plan().clone(),
             journal: world.journal().to_vec(),
             at: self.sim.now(),
-            seen: Some(link::seen(&Picture::of(world))),
-            others: self.carried(scope),
+            fingerprint: Some(link::fingerprint(&Picture::from_world(world))),
+            branches: self.shared_branches(scope),
         })
     }
 
@@ -53,19 +53,19 @@ impl Run {
     ///
     /// # Errors
     /// The simulation could not start.
-    pub fn unpacked(link: link::Run) -> Result<Self, StartError> {
-        let mut run = Self::new(Sim::open(link.plan.clone(), &link.journal, link.at)?);
-        for Future { plan, journal, parted, left_at } in link.others {
+    pub fn from_link(link: link::Run) -> Result<Self, StartError> {
+        let mut run = Self::new(Sim::replay(link.plan.clone(), &link.journal, link.at)?);
+        for LinkedBranch { plan, journal, forked_at: parted, left_at } in link.branches {
             let plan = plan.unwrap_or_else(|| link.plan.clone());
-            if let Ok(sim) = Sim::open(plan, &journal, left_at) {
-                let is_other_version = like_of(sim.world().plan()) != run.like();
+            if let Ok(sim) = Sim::replay(plan, &journal, left_at) {
+                let is_other_version = plan_version(sim.world().plan()) != run.version();
                 if is_other_version && run.beside.is_none() && run.is_twin(&sim) {
-                    run.take_twin(sim);
+                    run.set_twin(sim);
                     continue;
                 }
                 // The current branch is named after its first difference from the original one.
                 if parted == Instant::ZERO && sim.world().plan() == run.sim.world().plan() {
-                    run.branches.here.parted = parting(&sim, &run.sim);
+                    run.branches.current.forked_at = divergence_time(&sim, &run.sim);
                 }
                 run.branches.add(sim, parted, left_at);
             }

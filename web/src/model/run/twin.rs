@@ -5,17 +5,17 @@
 
 use slotscope_core::{config::Version, sim::Action};
 
-use super::{Beside, Run};
+use super::{ComparedRun, Run};
 use crate::{
     model::{CounterfactualSearch, Forecast},
-    source::sim::{Sim, StartError, like, like_of},
+    source::sim::{Sim, StartError, plan_version, with_version},
 };
 
 impl Run {
     /// The version that the run simulates.
     #[must_use]
-    pub fn like(&self) -> Version {
-        like_of(self.sim.world().plan())
+    pub fn version(&self) -> Version {
+        plan_version(self.sim.world().plan())
     }
 
     /// The run beside this one, if that is its twin.
@@ -29,42 +29,45 @@ impl Run {
     }
 
     /// Replays all actions under another version.
-    pub(in crate::model) fn become_like(&mut self, version: Version) -> Result<(), StartError> {
-        if version != self.like() {
-            self.sim = self.sim.under(version)?;
+    pub(in crate::model) fn set_version(&mut self, version: Version) -> Result<(), StartError> {
+        if version != self.version() {
+            self.sim = self.sim.with_version(version)?;
             // These refer to decisions of the old run.
-            (self.asked, self.tried) = (None, None);
-            (self.turning, self.forecast) = (CounterfactualSearch::default(), Forecast::default());
-            self.cards.remove(&self.branches.here.id);
-            self.stops.clear();
+            (self.question, self.retried_loss) = (None, None);
+            (self.counterfactual, self.forecast) =
+                (CounterfactualSearch::default(), Forecast::default());
+            self.cards.remove(&self.branches.current.id);
+            self.clicker_stops.clear();
             // The description of a situation may not hold for another version.
-            self.situation.take_if(|situation| situation.beside.is_none());
+            self.situation.take_if(|situation| situation.compared_version.is_none());
         }
         Ok(())
     }
 
     /// Puts its twin of this version beside it.
     pub(in crate::model) fn pair_with(&mut self, version: Version) -> Result<(), StartError> {
-        if self.twin().is_none_or(|twin| twin.like() != version || !self.is_twin(&twin.sim)) {
-            self.stand_alone();
-            self.take_twin(self.sim.under(version)?);
+        if self.twin().is_none_or(|twin| twin.version() != version || !self.is_twin(&twin.sim)) {
+            self.end_comparison();
+            self.set_twin(self.sim.with_version(version)?);
         }
         Ok(())
     }
 
-    pub(super) fn take_twin(&mut self, sim: Sim) {
-        self.beside = Some(Box::new(Beside { run: Self::new(sim), later_us: 0, is_twin: true }));
+    pub(super) fn set_twin(&mut self, sim: Sim) {
+        self.beside =
+            Some(Box::new(ComparedRun { run: Self::new(sim), offset_us: 0, is_twin: true }));
     }
 
     /// Whether `other` differs from this run only in its version.
     pub(super) fn is_twin(&self, other: &Sim) -> bool {
         let (own, other) = (self.sim.world(), other.world());
-        own.journal() == other.journal() && like(other.plan().clone(), self.like()) == *own.plan()
+        own.journal() == other.journal()
+            && with_version(other.plan().clone(), self.version()) == *own.plan()
     }
 
     /// The version of the twin, if its actions or its plan no longer match this run.
     pub(in crate::model) fn stale_twin(&self) -> Option<Version> {
-        self.twin().filter(|twin| !self.is_twin(&twin.sim)).map(Self::like)
+        self.twin().filter(|twin| !self.is_twin(&twin.sim)).map(Self::version)
     }
 
     /// Applies an action to the twin, at this run's time.
@@ -75,15 +78,15 @@ impl Run {
         if action.is_deed() {
             twin.sim.act(action.clone());
         } else {
-            twin.sim.ask(action.clone());
+            twin.sim.query(action.clone());
         }
     }
 
     /// Copies the selection, the log filter and the tool to the twin.
-    pub(in crate::model) fn point_twin(&mut self) {
-        let selection = (self.selected, self.log_of, self.tool.clone());
+    pub(in crate::model) fn sync_twin_selection(&mut self) {
+        let selection = (self.selected, self.log_filter, self.tool.clone());
         if let Some(twin) = self.twin_mut() {
-            (twin.selected, twin.log_of, twin.tool) = selection;
+            (twin.selected, twin.log_filter, twin.tool) = selection;
         }
     }
 }

@@ -10,7 +10,7 @@ fn a_lesson_waits_for_its_reader() {
     play(&mut page, 60);
     assert_eq!((page.now(), page.run.picture.digest), opened);
     assert_eq!(screen(&page), "spares");
-    press(&mut page, Press::Deed(0, Vec::new()));
+    press(&mut page, Press::Button(0, Vec::new()));
     // The text changes only when the animation ends.
     play(&mut page, 1);
     assert_eq!(screen(&page), "spares");
@@ -25,10 +25,10 @@ fn a_lesson_waits_for_its_reader() {
 #[test]
 fn skipping_and_watching_lead_to_the_same_stop() {
     let (mut watched, mut skipped) = (at_lesson("09", None), at_lesson("09", None));
-    press(&mut watched, Press::Deed(0, Vec::new()));
-    press(&mut skipped, Press::Deed(0, Vec::new()));
+    press(&mut watched, Press::Button(0, Vec::new()));
+    press(&mut skipped, Press::Button(0, Vec::new()));
     play(&mut watched, 5);
-    skipped.update(Msg::Lesson(LessonMsg::Skipped));
+    skipped.update(Msg::Lesson(LessonMsg::SkipAnimation));
     assert_eq!(watched.run.picture.digest, skipped.run.picture.digest);
     assert_eq!(watched.now(), skipped.now());
 }
@@ -37,9 +37,9 @@ fn skipping_and_watching_lead_to_the_same_stop() {
 #[test]
 fn progress_is_never_lost() {
     let mut page = at_lesson("09", None);
-    page.settings.still = true;
+    page.settings.reduced_motion = true;
     let mut cmds = Vec::new();
-    let right = [Press::Deed(0, Vec::new()), Press::Deed(0, Vec::new()), Press::On];
+    let right = [Press::Button(0, Vec::new()), Press::Button(0, Vec::new()), Press::Next];
     for input in right {
         cmds = press(&mut page, input);
     }
@@ -49,19 +49,19 @@ fn progress_is_never_lost() {
     };
     let before = position(&page);
     assert_eq!((before.0.as_str(), before.1), ("first", 1));
-    for msg in [LessonMsg::Back, LessonMsg::Back, LessonMsg::Forth, LessonMsg::Forth] {
+    for msg in [LessonMsg::Back, LessonMsg::Back, LessonMsg::Forward, LessonMsg::Forward] {
         page.update(Msg::Lesson(msg));
         assert_eq!(page.lesson.player.as_ref().unwrap().ticks().len(), 1);
     }
     assert_eq!(position(&page), before);
-    page.update(Msg::Went("#/lab".into()));
+    page.update(Msg::UrlChanged("#/lab".into()));
     play(&mut page, 3);
-    page.update(Msg::Went("#/learn/09".into()));
+    page.update(Msg::UrlChanged("#/learn/09".into()));
     assert_eq!(position(&page), before);
-    page.update(Msg::LangChosen(Lang::Zh));
-    page.update(Msg::Lesson(LessonMsg::Came(Box::new(lesson("09", "zh")), None)));
+    page.update(Msg::SetLang(Lang::Zh));
+    page.update(Msg::Lesson(LessonMsg::Loaded(Box::new(lesson("09", "zh")), None)));
     assert_eq!(position(&page), before);
-    let Some(Cmd::Remember(name, progress)) = cmds.pop() else { panic!("nothing is kept") };
+    let Some(Cmd::Store(name, progress)) = cmds.pop() else { panic!("nothing is kept") };
     assert_eq!(name, "lesson-09");
     assert_eq!(position(&at_lesson("09", Some(progress))), before);
 }
@@ -70,13 +70,13 @@ fn progress_is_never_lost() {
 #[test]
 fn starting_over_resets_tasks() {
     let mut page = at_lesson("09", None);
-    page.settings.still = true;
-    for input in [Press::Deed(0, Vec::new()), Press::Deed(0, Vec::new()), Press::On] {
+    page.settings.reduced_motion = true;
+    for input in [Press::Button(0, Vec::new()), Press::Button(0, Vec::new()), Press::Next] {
         press(&mut page, input);
     }
     let ticks = |page: &Page| page.lesson.player.as_ref().unwrap().ticks().len();
     assert_eq!(ticks(&page), 1);
-    page.update(Msg::Lesson(LessonMsg::StartedOver));
+    page.update(Msg::Lesson(LessonMsg::StartOver));
     assert_eq!(ticks(&page), 0);
 }
 
@@ -91,20 +91,20 @@ fn unreadable_progress_is_reported_and_the_lesson_starts() {
 #[test]
 fn a_wrong_guess_earns_another_case() {
     let mut page = at_lesson("09", None);
-    page.settings.still = true;
-    for input in [Press::Deed(0, Vec::new()), Press::Deed(0, Vec::new()), Press::On] {
+    page.settings.reduced_motion = true;
+    for input in [Press::Button(0, Vec::new()), Press::Button(0, Vec::new()), Press::Next] {
         press(&mut page, input);
     }
     press(&mut page, Press::Answer(1));
     let Some(StopContent::Answered { right: Some(0), .. }) =
-        page.lesson.stop().map(|stop| stop.face)
+        page.lesson.stop().map(|stop| stop.content)
     else {
         panic!("{:?}", page.lesson.stop())
     };
-    press(&mut page, Press::Again);
-    assert_eq!(page.lesson.stop().map(|stop| stop.face), Some(StopContent::Asked(1)));
+    press(&mut page, Press::SecondQuiz);
+    assert_eq!(page.lesson.stop().map(|stop| stop.content), Some(StopContent::Asked(1)));
     press(&mut page, Press::Answer(1));
-    press(&mut page, Press::On);
+    press(&mut page, Press::Next);
     assert_eq!(screen(&page), "votes");
 }
 
@@ -112,28 +112,28 @@ fn a_wrong_guess_earns_another_case() {
 #[test]
 fn a_manual_action_can_meet_a_check() {
     let mut page = at_lesson("09", None);
-    page.settings.still = true;
+    page.settings.reduced_motion = true;
     while screen(&page) != "turn" {
         let stop = page.lesson.stop().unwrap().clone();
         let step = page.lesson.screen().unwrap().clone();
-        let next = match stop.face {
+        let next = match stop.content {
             StopContent::Asked(_) => Press::Answer(0),
-            _ if step.deeds.is_empty() => Press::On,
-            _ => Press::Deed(0, Vec::new()),
+            _ if step.buttons.is_empty() => Press::Next,
+            _ => Press::Button(0, Vec::new()),
         };
         press(&mut page, next);
     }
     // 7005 cannot ask, so 7006 does.
     for host in [HostIdx(5), HostIdx(2)] {
-        page.update(Msg::NodeChosen(host));
-        page.update(Msg::Did(QuickAction::Kill));
+        page.update(Msg::NodeClicked(host));
+        page.update(Msg::QuickAction(QuickAction::Kill));
         play(&mut page, 1);
     }
     for _ in 0..30 {
         play(&mut page, 1);
     }
     assert!(page.lesson.player.as_ref().unwrap().ticks().contains("other"));
-    assert!(page.later.iter().any(|cmd| matches!(cmd, Cmd::Remember(..))));
+    assert!(page.deferred.iter().any(|cmd| matches!(cmd, Cmd::Store(..))));
 }
 
 /// A skipped task is shown again on the next visit, and can still be done.
@@ -142,25 +142,25 @@ fn a_skipped_task_can_be_resumed() {
     let mut page = at_lesson("03", None);
     let pick = |of: &str| vec![("of".to_owned(), of.to_owned())];
     while screen(&page) != "pairs" {
-        let asked = matches!(page.lesson.stop().unwrap().face, StopContent::Asked(_));
-        let leads = !page.lesson.screen().unwrap().deeds.is_empty() && !asked;
-        let due = if leads { Press::Deed(0, Vec::new()) } else { Press::On };
+        let asked = matches!(page.lesson.stop().unwrap().content, StopContent::Asked(_));
+        let leads = !page.lesson.screen().unwrap().buttons.is_empty() && !asked;
+        let due = if leads { Press::Button(0, Vec::new()) } else { Press::Next };
         press(&mut page, if asked { Press::Answer(0) } else { due });
-        page.update(Msg::Lesson(LessonMsg::Skipped));
+        page.update(Msg::Lesson(LessonMsg::SkipAnimation));
     }
-    press(&mut page, Press::Deed(0, pick("7000")));
-    page.update(Msg::Lesson(LessonMsg::Skipped));
+    press(&mut page, Press::Button(0, pick("7000")));
+    page.update(Msg::Lesson(LessonMsg::SkipAnimation));
     for _ in 0..2 {
-        press(&mut page, Press::On);
-        page.update(Msg::Lesson(LessonMsg::Skipped));
+        press(&mut page, Press::Next);
+        page.update(Msg::Lesson(LessonMsg::SkipAnimation));
     }
     assert!(!page.lesson.is_passed());
-    let mut page = at_lesson("03", Some(page.lesson.progress().written()));
-    assert_eq!((screen(&page), page.lesson.left_open()), ("pairs", true));
-    page.update(Msg::Lesson(LessonMsg::TakenUp));
+    let mut page = at_lesson("03", Some(page.lesson.progress().encode()));
+    assert_eq!((screen(&page), page.lesson.has_unfinished_task()), ("pairs", true));
+    page.update(Msg::Lesson(LessonMsg::ResumeTask));
     for (button, of) in [(0, "7001"), (1, "7002")] {
-        press(&mut page, Press::Deed(button, pick(of)));
-        page.update(Msg::Lesson(LessonMsg::Skipped));
+        press(&mut page, Press::Button(button, pick(of)));
+        page.update(Msg::Lesson(LessonMsg::SkipAnimation));
     }
-    assert!(!page.lesson.left_open());
+    assert!(!page.lesson.has_unfinished_task());
 }

@@ -38,13 +38,13 @@ pub struct SequenceDiagram {
     /// The end time.
     pub to: Instant,
     /// Decisions and actions, oldest first.
-    pub moments: Vec<Event>,
+    pub events: Vec<Event>,
     /// Messages, oldest first.
     pub hops: Vec<Hop>,
     /// The servers that have a lane.
     pub lanes: Vec<HostIdx>,
     /// The number of omitted heartbeats.
-    pub idle: usize,
+    pub omitted_heartbeats: usize,
     /// The numbers of servers and of events that were omitted for lack of space.
     pub left_out: (usize, usize),
 }
@@ -69,7 +69,7 @@ pub fn last_failover(history: &History, now: Instant) -> Option<(Instant, Instan
         Some((_, Reason::Elected { replaced, .. })) => Some(*replaced),
         _ => None,
     };
-    let suspected = past(won.at).find(|mark| mark.about.is_some() && mark.about == replaced);
+    let suspected = past(won.at).find(|mark| mark.suspect.is_some() && mark.suspect == replaced);
     let silent = suspected.and_then(|mark| match history.decision(mark.seq)? {
         (_, Reason::Suspected { silent_ms, .. }) => Some(mark.at.minus_ms(*silent_ms)),
         _ => None,
@@ -88,19 +88,19 @@ const fn weight(kind: MarkKind) -> u8 {
         MarkKind::Client | MarkKind::Epoch => 1,
         MarkKind::Pfail | MarkKind::Election | MarkKind::Vote | MarkKind::Demoted => 2,
         MarkKind::Action | MarkKind::Fail | MarkKind::Lost => 3,
-        MarkKind::Elected | MarkKind::Broken => 4,
+        MarkKind::Elected | MarkKind::Violation => 4,
     }
 }
 
 impl SequenceDiagram {
     /// Selects the content for a time span.
     #[must_use]
-    pub fn of(history: &History, (from, to): (Instant, Instant), hosts: &[HostIdx]) -> Self {
+    pub fn new(history: &History, (from, to): (Instant, Instant), hosts: &[HostIdx]) -> Self {
         // Omit the suspicions and vote refusals of replicas, which do not count.
         let counts = |mark: &&Mark| {
             (from..=to).contains(&mark.at)
                 && match history.decision(mark.seq) {
-                    Some((_, Reason::Suspected { .. })) => mark.is_news,
+                    Some((_, Reason::Suspected { .. })) => mark.is_key_event,
                     Some((_, Reason::Vote(vote))) => vote.refused != Some(VoteRefusal::NotVoter),
                     _ => true,
                 }
@@ -113,9 +113,8 @@ impl SequenceDiagram {
             .collect();
         // In a very long run, keep the end.
         events.drain(..events.len().saturating_sub(CANDIDATES_MAX));
-        let mut diagram =
-            Self { from, to, moments: events, lanes: hosts.to_vec(), ..Self::default() };
-        while diagram.moments.len() > EVENTS_MAX {
+        let mut diagram = Self { from, to, events, lanes: hosts.to_vec(), ..Self::default() };
+        while diagram.events.len() > EVENTS_MAX {
             diagram.drop_event();
         }
         while diagram.lanes.len() > LANES_MAX {
@@ -127,7 +126,7 @@ impl SequenceDiagram {
 
     /// Drops one event. Returns false if only one is left.
     fn thin_out(&mut self, history: &History) -> bool {
-        if self.moments.len() < 2 {
+        if self.events.len() < 2 {
             return false;
         }
         self.drop_event();
@@ -137,9 +136,9 @@ impl SequenceDiagram {
 
     /// Drops the least important event.
     fn drop_event(&mut self) {
-        let events = self.moments.iter().enumerate().rev();
+        let events = self.events.iter().enumerate().rev();
         if let Some((at, _)) = events.min_by_key(|(_, m)| weight(m.mark.kind)) {
-            self.moments.remove(at);
+            self.events.remove(at);
             self.left_out.1 += 1;
         }
     }
@@ -147,7 +146,7 @@ impl SequenceDiagram {
     /// Drops the lane with the least important events.
     fn drop_lane(&mut self) {
         let share = |host: &HostIdx| -> u32 {
-            let here = self.moments.iter().filter(|m| m.host == Some(*host));
+            let here = self.events.iter().filter(|m| m.host == Some(*host));
             here.map(|m| 1 << (3 * u32::from(weight(m.mark.kind)))).sum()
         };
         let lanes = self.lanes.iter().enumerate().rev();
@@ -168,7 +167,7 @@ impl SequenceDiagram {
         let chosen: Vec<Hop> = within.iter().filter(selected).copied().collect();
         let is_heartbeat = |hop: &&Hop| matches!(hop.kind, FlightKind::Ping | FlightKind::Pong);
         let selected = chosen.iter().filter(is_heartbeat).count();
-        self.idle = within.iter().filter(is_heartbeat).count() - selected;
+        self.omitted_heartbeats = within.iter().filter(is_heartbeat).count() - selected;
         self.hops = chosen;
     }
 
@@ -177,7 +176,7 @@ impl SequenceDiagram {
         let is_near = |m: &Event| {
             m.mark.at.ms_since(hop.sent_at).max(hop.sent_at.ms_since(m.mark.at)) < NEAR_MS
         };
-        if !self.moments.iter().any(is_near) {
+        if !self.events.iter().any(is_near) {
             return false;
         }
         match hop.kind {
@@ -190,12 +189,12 @@ impl SequenceDiagram {
             // A heartbeat is relevant if it caused a selected event, or brought a failure report to
             // the node that declared FAIL.
             FlightKind::Ping | FlightKind::Pong => hop.end.is_some_and(|(end, at, _)| {
-                let items = history.items();
+                let items = history.records();
                 let after = &items[items.partition_point(|record| record.seq < end)..];
                 let mut led = after.iter().take_while(|record| record.at == at);
                 led.any(|record| {
                     let reports = matches!(record.what, What::Decided(Reason::Reported { .. }));
-                    let mut events = self.moments.iter();
+                    let mut events = self.events.iter();
                     record.cause == Some(end)
                         && events.any(|m| {
                             let agrees = m.mark.kind == MarkKind::Fail && m.mark.at >= at;
@@ -213,7 +212,7 @@ impl SequenceDiagram {
 
 /// The server on which an event happened.
 fn host_of(history: &History, mark: &Mark) -> Option<HostIdx> {
-    let record = history.item(mark.seq)?;
+    let record = history.record(mark.seq)?;
     match &record.what {
         What::Did(action) => Some(action.hosts()).filter(|hosts| hosts.len() == 1)?.pop(),
         _ => record.host,

@@ -14,13 +14,13 @@ use slotscope_core::{
 use super::{
     super::{
         message_animations, owners,
-        pen::{Point, Sketch},
+        pen::{Point, SvgWriter},
         strip,
     },
     Event, SequenceDiagram,
 };
 use crate::{
-    i18n::{Messages, reason, seconds},
+    i18n::{Messages, format_seconds, reason},
     source::{
         history::{History, Hop, HopEnd, MarkKind},
         picture::Picture,
@@ -75,10 +75,10 @@ impl Layout {
     fn new(diagram: &SequenceDiagram, rows: &[Vec<String>], scale: f64) -> Self {
         let hops = diagram.hops.iter().flat_map(|hop| [hop.sent_at, end_time(hop)]);
         let mut instants: Vec<Instant> =
-            diagram.moments.iter().map(|m| m.mark.at).chain(hops).collect();
+            diagram.events.iter().map(|m| m.mark.at).chain(hops).collect();
         instants.sort_unstable();
         instants.dedup();
-        let mut moments = diagram.moments.iter().zip(rows).peekable();
+        let mut moments = diagram.events.iter().zip(rows).peekable();
         let mut layout = Self::default();
         let (mut y, mut free, mut last) = (TOP, TOP, instants.first().copied().unwrap_or_default());
         for at in instants {
@@ -136,7 +136,7 @@ struct Drawing<'a> {
     /// The right edge of the lanes.
     right: f64,
     messages: &'a Messages,
-    sketch: Sketch,
+    sketch: SvgWriter,
 }
 
 /// Draws a diagram as an SVG file. `before` is the cluster at its start, and `picture` the current
@@ -157,7 +157,7 @@ pub fn draw(
     let (rows, layout) = loop {
         let caption = |m: &Event| caption(messages, picture, history, &diagram, m);
         let rows: Vec<Vec<String>> =
-            diagram.moments.iter().map(|m| wrap(&caption(m), SHEET.0 - caption_x)).collect();
+            diagram.events.iter().map(|m| wrap(&caption(m), SHEET.0 - caption_x)).collect();
         let layout = Layout::new(&diagram, &rows, scale);
         // To make it fit, first compress time, then drop events.
         if layout.end < SHEET.1 - LEGEND_HEIGHT || scale < 0.3 && !diagram.thin_out(history) {
@@ -165,7 +165,7 @@ pub fn draw(
         }
         scale = (scale * 0.8).max(0.29);
     };
-    let sketch = Sketch::default();
+    let sketch = SvgWriter::default();
     let mut drawing = Drawing {
         history,
         diagram: &diagram,
@@ -179,7 +179,7 @@ pub fn draw(
     drawing.lanes(before, picture);
     drawing.arrows();
     drawing.tags();
-    for ((event, lines), y) in diagram.moments.iter().zip(&rows).zip(&layout.rows) {
+    for ((event, lines), y) in diagram.events.iter().zip(&rows).zip(&layout.rows) {
         let mut y = y + 4.0;
         let is_strong = matches!(event.mark.kind, MarkKind::Action | MarkKind::Elected);
         for (n, line) in lines.iter().enumerate() {
@@ -210,14 +210,14 @@ impl Drawing<'_> {
     /// Draws the title and the server names.
     fn header(&mut self, before: &Picture, picture: &Picture) {
         let (messages, diagram) = (self.messages, self.diagram);
-        let won = diagram.moments.iter().rev().find(|m| m.mark.kind == MarkKind::Elected);
-        let won = won.and_then(|m| self.history.item(m.mark.seq));
+        let won = diagram.events.iter().rev().find(|m| m.mark.kind == MarkKind::Elected);
+        let won = won.and_then(|m| self.history.record(m.mark.seq));
         let title = won.map_or_else(
             || t!(messages, "files-diagram"),
-            |r| reason::record(messages, picture, r),
+            |r| reason::describe_record(messages, picture, r),
         );
         self.sketch.text((12.0, 24.0), "font-size=\"18\" font-weight=\"700\"", &title);
-        let second = |at: Instant| seconds(at.as_millis());
+        let second = |at: Instant| format_seconds(at.as_millis());
         let subtitle =
             t!(messages, "drawn-about", from = second(diagram.from), to = second(diagram.to));
         self.sketch.text((12.0, 44.0), PROSE, &subtitle);
@@ -260,27 +260,27 @@ impl Drawing<'_> {
             let x = self.x(*host);
             let mut owns = slots.iter().any(|segment| segment.owner == Some(*host));
             let mut from = top;
-            for event in self.diagram.moments.iter().filter(|m| m.host == Some(*host)) {
+            for event in self.diagram.events.iter().filter(|m| m.host == Some(*host)) {
                 let then = match event.mark.kind {
                     MarkKind::Elected => true,
                     MarkKind::Demoted => false,
                     _ => continue,
                 };
                 let to = self.layout.y(event.mark.at);
-                self.sketch.ways(&[((x, from), (x, to))], if owns { OWNS } else { PLAIN });
+                self.sketch.path(&[((x, from), (x, to))], if owns { OWNS } else { PLAIN });
                 (from, owns) = (to, then);
             }
-            self.sketch.ways(&[((x, from), (x, end))], if owns { OWNS } else { PLAIN });
+            self.sketch.path(&[((x, from), (x, end))], if owns { OWNS } else { PLAIN });
             for gap in gaps.iter().filter(|gap| gap.lane == usize::from(host.0)) {
                 let line = [((x, f64::from(gap.x1).max(top)), (x, f64::from(gap.x2).min(end)))];
-                self.sketch.ways(&line, "stroke=\"#fff\" stroke-width=\"6\"");
-                self.sketch.ways(&line, if gap.frozen { FROZEN } else { STOPPED });
+                self.sketch.path(&line, "stroke=\"#fff\" stroke-width=\"6\"");
+                self.sketch.path(&line, if gap.frozen { FROZEN } else { STOPPED });
             }
         }
         for (y, ms) in &self.layout.breaks {
             let cut = [((8.0, y + 3.0), (self.right, y - 3.0))];
-            self.sketch.ways(&cut, "stroke=\"#fff\" stroke-width=\"5\"");
-            let later = t!(self.messages, "drawn-later", seconds = seconds(*ms));
+            self.sketch.path(&cut, "stroke=\"#fff\" stroke-width=\"5\"");
+            let later = t!(self.messages, "drawn-later", seconds = format_seconds(*ms));
             self.sketch.text((self.right + 38.0, y + 3.0), SMALL, &later);
         }
     }
@@ -313,18 +313,18 @@ impl Drawing<'_> {
                     }
                     _ => PLAIN,
                 };
-                self.sketch.ways(&[((x, y), point(end - 6.0, 0.0))], style);
+                self.sketch.path(&[((x, y), point(end - 6.0, 0.0))], style);
             }
             Layer::Heads if is_lost => {
                 let cross = [
                     (point(end - 4.0, -4.0), point(end + 4.0, 4.0)),
                     (point(end - 4.0, 4.0), point(end + 4.0, -4.0)),
                 ];
-                self.sketch.ways(&cross, PLAIN);
+                self.sketch.path(&cross, PLAIN);
             }
             Layer::Heads => {
                 let head = [point(end, 0.0), point(end - 8.0, 3.0), point(end - 8.0, -3.0)];
-                self.sketch.corners(&head, "");
+                self.sketch.polygon(&head, "");
             }
             Layer::Labels => {
                 // A broadcast is labelled once, on its shortest arrow.
@@ -351,7 +351,7 @@ impl Drawing<'_> {
         let half = text_width(word) * 4.5 + 3.0;
         let corners =
             [(x - half, y - 6.5), (x + half, y - 6.5), (x + half, y + 6.5), (x - half, y + 6.5)];
-        self.sketch.corners(&corners, box_style);
+        self.sketch.polygon(&corners, box_style);
         self.sketch.text((x, y + 3.2), text_style, word);
     }
 
@@ -359,7 +359,7 @@ impl Drawing<'_> {
     fn tags(&mut self) {
         // Tags are drawn over dots.
         for has_tag in [false, true] {
-            for event in &self.diagram.moments {
+            for event in &self.diagram.events {
                 let Some(host) = event.host else { continue };
                 let at = (self.x(host), self.layout.y(event.mark.at));
                 // A server without a lane appears only in the captions.
@@ -396,12 +396,12 @@ impl Drawing<'_> {
         ];
         let mut x = 12.0;
         for (key, style) in entries {
-            let text = messages.say(key, &[]);
-            self.sketch.ways(&[((x, y), (x + 26.0, y))], style);
+            let text = messages.format(key, &[]);
+            self.sketch.path(&[((x, y), (x + 26.0, y))], style);
             self.sketch.text((x + 32.0, y + 3.5), PROSE, &text);
             x += 52.0 + text_width(&text) * 11.0;
         }
-        let mut idle = t!(messages, "drawn-idle", n = self.diagram.idle);
+        let mut idle = t!(messages, "drawn-idle", n = self.diagram.omitted_heartbeats);
         let (servers, moments) = self.diagram.left_out;
         if servers + moments > 0 {
             idle.push_str(&t!(messages, "drawn-less", servers = servers, moments = moments));
@@ -418,19 +418,19 @@ fn caption(
     diagram: &SequenceDiagram,
     event: &Event,
 ) -> String {
-    let Some(record) = history.item(event.mark.seq) else { return String::new() };
-    let mut text = reason::record(messages, picture, record);
+    let Some(record) = history.record(event.mark.seq) else { return String::new() };
+    let mut text = reason::describe_record(messages, picture, record);
     match &record.what {
         // Add the winner's slots and its new epoch.
         What::Decided(Reason::Elected { epoch, slots, .. }) => {
             text.push_str(&t!(messages, "and"));
-            let slots = messages.number(u64::from(*slots));
+            let slots = messages.format_number(u64::from(*slots));
             text.push_str(&t!(messages, "drawn-takes", slots = slots, epoch = epoch.0));
         }
         // Servers start and stop serving together.
         What::Decided(Reason::Serving(verdict)) => {
             let (mut before, mut after) = (false, false);
-            for other in &diagram.moments {
+            for other in &diagram.events {
                 let (seq, at) = (other.mark.seq, other.mark.at);
                 let distance_ms = at.ms_since(record.at).max(record.at.ms_since(at));
                 if let Some((_, Reason::Serving(same))) = history.decision(seq)

@@ -6,29 +6,29 @@ use super::*;
 use crate::{
     i18n::{Lang, Messages},
     model::{Page, Settings},
-    source::sim::{Sim, lab_plan_of},
+    source::sim::{Sim, sized_lab_plan},
 };
 
 /// A page with a cluster of this size, whose third master was killed.
 fn page(masters: u16, replicas: u16) -> Page {
     let mut page = Page::new(Settings::default(), 7).unwrap();
-    let mut sim = Sim::new(lab_plan_of(7, masters, replicas)).unwrap();
+    let mut sim = Sim::new(sized_lab_plan(7, masters, replicas)).unwrap();
     sim.seek(Instant::from_millis(20_000));
     sim.act(Action::Kill(HostIdx(2)));
     sim.seek(Instant::from_millis(45_000));
-    page.show(sim);
+    page.replace_run(sim);
     page
 }
 
 #[test]
 fn a_diagram_spans_a_failover_from_cause_to_result() {
     let page = page(3, 1);
-    let (from, to) = page.drawn_span();
+    let (from, to) = page.diagram_span();
     assert_eq!(from, Instant::from_millis(20_000));
     assert!(to < Instant::from_millis(35_000), "{to}");
-    let hosts: Vec<HostIdx> = page.run.picture.each().collect();
-    let diagram = SequenceDiagram::of(page.run.sim.history(), (from, to), &hosts);
-    let has = |kind: MarkKind| diagram.moments.iter().any(|m| m.mark.kind == kind);
+    let hosts: Vec<HostIdx> = page.run.picture.all_hosts().collect();
+    let diagram = SequenceDiagram::new(page.run.sim.history(), (from, to), &hosts);
+    let has = |kind: MarkKind| diagram.events.iter().any(|m| m.mark.kind == kind);
     for kind in
         [MarkKind::Action, MarkKind::Pfail, MarkKind::Fail, MarkKind::Vote, MarkKind::Elected]
     {
@@ -36,7 +36,7 @@ fn a_diagram_spans_a_failover_from_cause_to_result() {
     }
     let votes = diagram.hops.iter().filter(|hop| hop.kind == FlightKind::AuthAck);
     assert_eq!(votes.count(), 2);
-    assert!(diagram.idle > 50, "{}", diagram.idle);
+    assert!(diagram.omitted_heartbeats > 50, "{}", diagram.omitted_heartbeats);
 }
 
 #[test]
@@ -52,7 +52,7 @@ fn every_run_fits_on_one_sheet() {
             assert!(max_attribute(&svg, " cx=") <= 480.0, "{masters} masters");
         }
         // The diagram of the whole run fits too.
-        page.play.zoom_s = 3600;
+        page.playback.zoom_s = 3600;
         let svg = page.diagram(&Messages::new(Lang::En));
         assert!(max_attribute(&svg, " y=") < 1000.0, "{masters} masters, all of the run");
     }

@@ -1,7 +1,7 @@
 //! The chart of a run: bars for the application's writes, and a mark for each typed line.
 
 use slotscope_core::time::Instant;
-use slotscope_tutorial::drill::{Messages, clock};
+use slotscope_tutorial::drill::{Messages, format_clock};
 use yew::prelude::*;
 
 use crate::worker::drill::report::{Timeline, typed_line};
@@ -40,7 +40,7 @@ impl Axis {
         html! {
             <div class="axis" aria-hidden="true">
                 for ms in times {
-                    <span class={self.side(ms)} style={self.position(ms)}>{ clock(Instant::from_millis(ms)) }</span>
+                    <span class={self.side(ms)} style={self.position(ms)}>{ format_clock(Instant::from_millis(ms)) }</span>
                 }
             </div>
         }
@@ -111,7 +111,7 @@ pub(super) fn legend(extra: impl IntoIterator<Item = &'static str>, messages: Me
     html! {
         <p class="key-row" aria-hidden="true">
             for symbol in ["look", "deed", "failed", "before"].into_iter().chain(extra) {
-                <span class={format!("of-{symbol}")}>{ messages.say(&format!("page-key-{symbol}")) }</span>
+                <span class={format!("of-{symbol}")}>{ messages.text(&format!("page-key-{symbol}")) }</span>
             }
         </p>
     }

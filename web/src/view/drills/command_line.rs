@@ -66,7 +66,7 @@ pub(super) fn CommandLine(props: &Props) -> Html {
                 <input
                     id={INPUT_ID}
                     data-testid="drill-line"
-                    aria-label={props.messages.say("page-line")}
+                    aria-label={props.messages.text("page-line")}
                     aria-describedby="drill-prompt"
                     autocapitalize="off"
                     autocomplete="off"
@@ -75,7 +75,7 @@ pub(super) fn CommandLine(props: &Props) -> Html {
                     enterkeyhint="send"
                     {onkeydown}
                 />
-                <button type="submit" data-testid="drill-send" aria-label={props.messages.say("page-send")}>{ "↵" }</button>
+                <button type="submit" data-testid="drill-send" aria-label={props.messages.text("page-send")}>{ "↵" }</button>
             </form>
         </>
     }
@@ -84,7 +84,7 @@ pub(super) fn CommandLine(props: &Props) -> Html {
 fn keypad(props: &Props, on_key: &Callback<TerminalKey>) -> Html {
     let word = |word: &str| word_button("drill-tap", word, word);
     let key = |symbol: &str, name: &str, onclick: Callback<MouseEvent>| {
-        let label = props.messages.say(&format!("page-key-{name}"));
+        let label = props.messages.text(&format!("page-key-{name}"));
         html! { <button class="tap" type="button" data-testid={format!("drill-{name}")} aria-label={label} {onclick}>{ symbol }</button> }
     };
     let interrupt = key("^C", "interrupt", on_key.reform(|_| TerminalKey::Interrupt));
@@ -99,7 +99,7 @@ fn keypad(props: &Props, on_key: &Callback<TerminalKey>) -> Html {
         line_input::replace_with(|line| line.trim_end().trim_end_matches(|c| c != ' ').into());
     });
     html! {
-        <div class="taps" role="group" aria-label={props.messages.say("page-taps")}>
+        <div class="taps" role="group" aria-label={props.messages.text("page-taps")}>
             <div>{ first_row }</div>
             <div class="two-rows">
                 <div>

@@ -2,7 +2,7 @@
 //! this run and of the reference solution.
 
 use slotscope_core::time::Instant;
-use slotscope_tutorial::drill::{Messages, Step, clock};
+use slotscope_tutorial::drill::{Messages, Step, format_clock};
 use yew::prelude::*;
 
 use super::{
@@ -67,14 +67,14 @@ pub(super) fn DebriefView(props: &Props) -> Html {
 fn prices(debrief: &Debrief, messages: Messages) -> Html {
     let status = match debrief.prices_left {
         0 if debrief.priced_lines.iter().all(|line| line.price.is_none()) => {
-            messages.say("page-no-deeds")
+            messages.text("page-no-deeds")
         }
-        0 => messages.say("prices-how"),
+        0 => messages.text("prices-how"),
         left => messages.count("page-prices-left", left),
     };
     html! {
         <section>
-            <h2>{ messages.say("head-prices") }</h2>
+            <h2>{ messages.text("head-prices") }</h2>
             <ul class="prices">{ for debrief.priced_lines.iter().map(|line| priced_line(line, messages)) }</ul>
             <p class="small-print" role="status" data-testid="drill-left">{ status }</p>
         </section>
@@ -83,10 +83,10 @@ fn prices(debrief: &Debrief, messages: Messages) -> Html {
 
 fn priced_line(PricedLine { at, step, price }: &PricedLine, messages: Messages) -> Html {
     let (line, price) = (step_label(step, messages), price.as_ref());
-    let title = messages.with("page-before-line", &[("line", &line)]);
+    let title = messages.format("page-before-line", &[("line", &line)]);
     html! {
         <li data-testid={price.map(|_| "drill-price")} data-harm={price.map(|price| price.is_harm.to_string())}>
-            <time>{ format!("{} ", clock(*at)) }</time>
+            <time>{ format!("{} ", format_clock(*at)) }</time>
             <code>{ line }</code>
             if let Some(price) = price {
                 <p>
@@ -94,7 +94,7 @@ fn priced_line(PricedLine { at, step, price }: &PricedLine, messages: Messages) 
                         <span class={is_harm.then_some("harm")}>{ prose(text) }{ " " }</span>
                     }
                     <a class="retry" data-testid="drill-from-here" href={price.retry_fragment.clone()} {title}>
-                        { messages.say("page-from-here") }
+                        { messages.text("page-from-here") }
                     </a>
                 </p>
             } else {
@@ -122,9 +122,9 @@ fn main_actions(props: &Props, shows_transcript: bool, toggle: Callback<MouseEve
     let next_label = if links.next_drill.is_some() { "page-next" } else { "page-all" };
     html! {
         <div class="choices">
-            <button class="main" type="button" data-testid={test_id} {onclick}>{ messages.say(label) }</button>
-            { link("drill-again", &links.retry, messages.say("page-try-again")) }
-            { link("drill-next", &next.fragment(), messages.say(next_label)) }
+            <button class="main" type="button" data-testid={test_id} {onclick}>{ messages.text(label) }</button>
+            { link("drill-again", &links.retry, messages.text("page-try-again")) }
+            { link("drill-next", &next.fragment(), messages.text(next_label)) }
         </div>
     }
 }
@@ -139,30 +139,30 @@ fn explanation(debrief: &Debrief, messages: Messages) -> Html {
     html! {
         <>
             <section data-testid="drill-cause">
-                <h2>{ messages.say("head-cause") }</h2>
+                <h2>{ messages.text("head-cause") }</h2>
                 for text in &story.cause { <p>{ prose(text) }</p> }
             </section>
             <section>
-                <h2>{ messages.say("head-repair") }</h2>
+                <h2>{ messages.text("head-repair") }</h2>
                 for text in &story.repair { <p>{ prose(text) }</p> }
                 if !debrief.procedures.is_empty() {
                     <div class="procedures">
-                        <p class="small-print">{ messages.say("procedures-how") }</p>
+                        <p class="small-print">{ messages.text("procedures-how") }</p>
                         <div class="choices">{ for procedures }</div>
                     </div>
                 }
             </section>
             <section>
-                <h2>{ messages.say("head-felt") }</h2>
+                <h2>{ messages.text("head-felt") }</h2>
                 <dl data-testid="drill-numbers">
                     for (label, impact) in &debrief.outcome.numbers { <dt>{ label }</dt><dd>{ impact }</dd> }
                 </dl>
                 if let Some(fault) = &debrief.second_fault {
-                    <p class="small-print">{ prose(&labelled(&messages.say("same-blow"), fault, messages)) }</p>
+                    <p class="small-print">{ prose(&labelled(&messages.text("same-blow"), fault, messages)) }</p>
                 }
             </section>
             <section>
-                <h2>{ messages.say("good-run") }</h2>
+                <h2>{ messages.text("good-run") }</h2>
                 <ol class="good-lines" data-testid="drill-good">
                     for mark in &debrief.outcome.good_timeline.marks {
                         <li>
@@ -187,18 +187,18 @@ fn more_actions(Props { debrief, send, messages, .. }: &Props) -> Html {
     });
     html! {
         <section>
-            <h2>{ messages.say("page-ways-on") }</h2>
+            <h2>{ messages.text("page-ways-on") }</h2>
             <div class="choices">
                 if let Some(fragment) = &links.other_cause {
-                    { link("drill-other-cause", fragment, messages.say("page-other-cause")) }
+                    { link("drill-other-cause", fragment, messages.text("page-other-cause")) }
                 }
-                { link("drill-replay", &links.restart, messages.say("page-replay")) }
+                { link("drill-replay", &links.restart, messages.text("page-replay")) }
                 { for lesson }
-                { button("drill-link", send.reform(|_| DrillMsg::CopyLink), messages.say("page-copy-link")) }
-                { button("drill-post-mortem", send.reform(|_| DrillMsg::CopyPostMortem), messages.say("page-copy-post-mortem")) }
+                { button("drill-link", send.reform(|_| DrillMsg::CopyLink), messages.text("page-copy-link")) }
+                { button("drill-post-mortem", send.reform(|_| DrillMsg::CopyPostMortem), messages.text("page-copy-post-mortem")) }
             </div>
             if debrief.report.drill == PASTED_OUTAGE_ID {
-                <p class="small-print">{ messages.say("page-own-link") }</p>
+                <p class="small-print">{ messages.text("page-own-link") }</p>
             }
         </section>
     }
@@ -225,7 +225,7 @@ fn playback(props: &Props, shows_transcript: bool, toggle: Callback<MouseEvent>)
         let ms = point.at.as_millis();
         html! {
             <p class={classes!("turn", axis.side(ms))} style={axis.position(ms)} data-testid="drill-turn">
-                <span>{ messages.say(label) }</span>
+                <span>{ messages.text(label) }</span>
             </p>
         }
     });
@@ -243,20 +243,20 @@ fn playback(props: &Props, shows_transcript: bool, toggle: Callback<MouseEvent>)
         <div class={classes!("monitor", shows_transcript.then_some("still"))}>
             <div class="transport-row">
                 <button class="minor" type="button" data-testid="drill-play" onclick={play}>
-                    <span class="to-play">{ messages.say("page-play") }</span>
-                    <span class="to-pause">{ messages.say("page-pause") }</span>
+                    <span class="to-play">{ messages.text("page-play") }</span>
+                    <span class="to-pause">{ messages.text("page-pause") }</span>
                 </button>
-                <b data-testid="drill-clock">{ clock(*now) }</b>
-                { button("drill-transcript", toggle, messages.say(toggle_label)) }
+                <b data-testid="drill-clock">{ format_clock(*now) }</b>
+                { button("drill-transcript", toggle, messages.text(toggle_label)) }
             </div>
             <div class="runs">
-                { run(messages.say("you"), &debrief.report.impact, own) }
-                { run(messages.say("good-run"), &debrief.good_impact, good) }
+                { run(messages.text("you"), &debrief.report.impact, own) }
+                { run(messages.text("good-run"), &debrief.good_impact, good) }
                 { axis.labels() }
                 <input
                     type="range"
                     data-testid="drill-time"
-                    aria-label={messages.say("page-time")}
+                    aria-label={messages.text("page-time")}
                     min="0"
                     max={axis.end_ms.to_string()}
                     step="100"

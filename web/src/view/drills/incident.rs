@@ -1,7 +1,9 @@
 //! A run in progress: the alert and the buttons on the left, the terminal and the monitoring on the right.
 
 use slotscope_core::time::Instant;
-use slotscope_tutorial::drill::{HINT_MS, LINE_MS, Machine, Messages, STAGE_MS, Step, clock};
+use slotscope_tutorial::drill::{
+    HINT_MS, LINE_MS, Machine, Messages, STAGE_MS, Step, format_clock,
+};
 use yew::prelude::*;
 
 use super::{
@@ -30,7 +32,7 @@ pub(super) fn incident(
             { buttons(incident, on_command, messages) }
             { monitoring(&incident.report, messages) }
             <p class="wall-clock">
-                <b data-testid="drill-clock">{ clock(Instant::from_millis(incident.report.now_ms)) }</b>
+                <b data-testid="drill-clock">{ format_clock(Instant::from_millis(incident.report.now_ms)) }</b>
                 <span>{ messages.count("page-clock-stands", LINE_MS / 1000) }</span>
             </p>
         </>
@@ -39,20 +41,20 @@ pub(super) fn incident(
 
 fn alert(incident: &Incident, messages: Messages) -> Html {
     let story = &incident.report.story;
-    let time = clock(Instant::from_millis(incident.report.alert_at_ms));
+    let time = format_clock(Instant::from_millis(incident.report.alert_at_ms));
     let hints: Vec<_> = incident.entries.iter().filter(|entry| entry.step == Step::Hint).collect();
     html! {
         <div class="alert">
-            <section class="paged" tabindex="0" aria-label={messages.say("page-alert")}>
+            <section class="paged" tabindex="0" aria-label={messages.text("page-alert")}>
                 <p class="from">{ format!("{time}\u{2002}{}", story.from) }</p>
                 { heading(&story.alert, Some("drill-alert")) }
                 for text in &story.context { <p class="aside">{ prose(text) }</p> }
             </section>
-            <div class="advices" role="log" tabindex={(!hints.is_empty()).then_some("0")} aria-label={messages.say("page-colleague")}>
+            <div class="advices" role="log" tabindex={(!hints.is_empty()).then_some("0")} aria-label={messages.text("page-colleague")}>
                 for (index, hint) in hints.iter().enumerate() {
                     <p key={index} class="advice" data-testid="drill-hint-said">
-                        <b>{ messages.say("page-colleague") }</b>
-                        { prose(&hint.said) }
+                        <b>{ messages.text("page-colleague") }</b>
+                        { prose(&hint.output) }
                     </p>
                 }
             </div>
@@ -69,7 +71,7 @@ fn terminal(incident: &Incident, on_command: &Callback<Command>, messages: Messa
             { machines(incident, messages) }
             <div class="blank-space">
                 if entries.is_empty() {
-                    <p class="welcome" data-testid="drill-welcome">{ prose(&messages.with("page-welcome", &[("port", &port)])) }</p>
+                    <p class="welcome" data-testid="drill-welcome">{ prose(&messages.format("page-welcome", &[("port", &port)])) }</p>
                 }
             </div>
             { transcript(entries, messages) }
@@ -89,7 +91,7 @@ fn terminal(incident: &Incident, on_command: &Callback<Command>, messages: Messa
 fn machines(incident: &Incident, messages: Messages) -> Html {
     let mut ports = incident.report.ports.clone();
     ports.retain(|port| !incident.machines.iter().any(|machine| machine.ports.contains(port)));
-    let others = Machine { name: messages.say("page-servers"), ports };
+    let others = Machine { name: messages.text("page-servers"), ports };
     html! {
         <ul class="racks" data-testid="drill-machines">
             for machine in incident.machines.iter().chain([&others]).filter(|machine| !machine.ports.is_empty()) {
@@ -109,9 +111,9 @@ fn buttons(incident: &Incident, on_command: &Callback<Command>, messages: Messag
         let onclick = on_command.reform(move |_| command.clone());
         html! {
             <button class="minor" type="button" data-testid={test_id} aria-disabled={disabled} {onclick}>
-                <span class="long">{ messages.say(label_id) }</span>
+                <span class="long">{ messages.text(label_id) }</span>
                 // A phone has room for only one word.
-                <span class="short">{ messages.say(&format!("{label_id}-short")) }</span>
+                <span class="short">{ messages.text(&format!("{label_id}-short")) }</span>
                 if let Some(ms) = cost_ms { <small>{ messages.count("page-seconds", ms / 1000) }</small> }
             </button>
         }
@@ -129,9 +131,9 @@ fn buttons(incident: &Incident, on_command: &Callback<Command>, messages: Messag
                 { button("drill-stage", "page-stage", Command::ShowStage, (!incident.is_stage_paid).then_some(STAGE_MS)) }
             }
             <button class="main" type="button" data-testid="drill-done" aria-describedby="drill-then" onclick={finish}>
-                { messages.say("page-done") }
+                { messages.text("page-done") }
             </button>
-            <p class="small-print" id="drill-then">{ messages.say(footnote) }</p>
+            <p class="small-print" id="drill-then">{ messages.text(footnote) }</p>
         </div>
     }
 }
@@ -139,8 +141,8 @@ fn buttons(incident: &Incident, on_command: &Callback<Command>, messages: Messag
 fn monitoring(report: &RunReport, messages: Messages) -> Html {
     let is_failing = report.timeline.failed.iter().rev().take(3).any(|failed| *failed > 0);
     let status = match report.errors {
-        0 if is_failing => messages.say("page-failing"),
-        0 => messages.say("page-no-errors"),
+        0 if is_failing => messages.text("page-failing"),
+        0 => messages.text("page-no-errors"),
         errors => messages.count("page-errors", errors),
     };
     let axis = Axis {
@@ -151,7 +153,7 @@ fn monitoring(report: &RunReport, messages: Messages) -> Html {
         <div class="monitor">
             <div class="monitor-head">
                 <p class={classes!("patient", is_failing.then_some("failing"))}>
-                    <b>{ messages.say("page-application") }</b>
+                    <b>{ messages.text("page-application") }</b>
                     <span data-testid="drill-errors">{ status.clone() }</span>
                 </p>
                 { legend([], messages) }

@@ -18,8 +18,8 @@ pub(super) fn list(list: &DrillList, messages: Messages) -> Html {
         <>
             { for list.error.as_ref().map(error_notice) }
             <div class="drill-list-head">
-                { heading(&messages.say("page-shelf"), None) }
-                <p class="aside">{ messages.say("page-shelf-how") }</p>
+                { heading(&messages.text("page-shelf"), None) }
+                <p class="aside">{ messages.text("page-shelf-how") }</p>
                 if let Some(run) = &list.unfinished {
                     <a class="main" data-testid="drill-go-on" href={run.fragment.clone()}>
                         { messages.count("page-go-on", short_number(&run.number)) }
@@ -29,20 +29,20 @@ pub(super) fn list(list: &DrillList, messages: Messages) -> Html {
             <div class="link-cards">
                 if let Some(drill) = &list.monthly {
                     <a class="link-card" data-testid="drill-month" href={drill.fragment.clone()}>
-                        <b>{ messages.with("page-month", &[("month", &drill.month)]) }</b>
+                        <b>{ messages.format("page-month", &[("month", &drill.month)]) }</b>
                         { prose(&labelled(&drill.from, &drill.alert, messages)) }
                         <br />
-                        { messages.say("page-month-same") }
+                        { messages.text("page-month-same") }
                     </a>
                 }
                 <a class="link-card" data-testid="drill-own" href={format!("#/drills/{PASTED_OUTAGE_ID}")}>
-                    <b>{ messages.say("page-own") }</b>
-                    { messages.say("page-own-short") }
+                    <b>{ messages.text("page-own") }</b>
+                    { messages.text("page-own-short") }
                 </a>
             </div>
             for level in levels {
                 <section class="level">
-                    <h2>{ messages.say(&format!("page-level-{level}")) }</h2>
+                    <h2>{ messages.text(&format!("page-level-{level}")) }</h2>
                     for drill in list.drills.iter().filter(|drill| drill.summary.level == level) {
                         { card(drill, messages) }
                     }
@@ -65,7 +65,7 @@ fn card(ListedDrill { summary, best, fragment }: &ListedDrill, messages: Message
             <b>{ prose(&summary.alert) }</b>
             <span class="needs">{ requirements(summary, messages) }</span>
             if let Some(verdict) = best {
-                <span class="played"><strong>{ verdict.say(messages) }</strong>{ format!(" · {}", summary.title) }</span>
+                <span class="played"><strong>{ verdict.label(messages) }</strong>{ format!(" · {}", summary.title) }</span>
             }
         </a>
     }
@@ -80,6 +80,6 @@ fn requirements(summary: &DrillSummary, messages: Messages) -> String {
         1 => "page-after-one",
         _ => "page-after",
     };
-    let lessons = messages.enumerate(lessons.into_iter().map(short_number));
-    format!("{minutes} · {}", messages.with(id, &[("lessons", &lessons)]))
+    let lessons = messages.join_names(lessons.into_iter().map(short_number));
+    format!("{minutes} · {}", messages.format(id, &[("lessons", &lessons)]))
 }

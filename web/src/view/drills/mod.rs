@@ -35,17 +35,17 @@ pub(super) fn drills(cx: ViewContext<'_>, canvas: &NodeRef) -> Html {
     html! {
         <div class={classes!("on-call", drills.seek_target().map(|_| "behind"))} {onclick}>
             // These rules are not scoped, so they are loaded only while a drill screen is open.
-            <link rel="stylesheet" href={platform::file("style/drills.css")} />
+            <link rel="stylesheet" href={platform::asset_url("style/drills.css")} />
             if let Some(current) = &drills.screen {
                 { screen(cx, current, canvas) }
             } else {
-                <main class="boot"><h1 class="say">{ t!(cx.words, "drills") }{ " …" }</h1></main>
+                <main class="boot"><h1 class="say">{ t!(cx.messages, "drills") }{ " …" }</h1></main>
             }
             if let Some(error) = &drills.failure {
                 <p class="notice" role="alert" data-testid="drill-failure">
-                    { t!(cx.words, "drills-failed", error = error.to_string()) }
+                    { t!(cx.messages, "drills-failed", error = error.to_string()) }
                     <button class="offer" type="button" onclick={cx.on(Msg::Drill(DrillMsg::Retry))}>
-                        { t!(cx.words, "drills-retry") }
+                        { t!(cx.messages, "drills-retry") }
                     </button>
                 </p>
             }
@@ -58,7 +58,7 @@ pub(super) fn header_title(cx: ViewContext<'_>) -> Option<String> {
     let report = cx.page.drills.report()?;
     let number = short_number(&report.drill);
     Some(if report.drill == PASTED_OUTAGE_ID {
-        Messages(cx.page.settings.lang).say("own-title")
+        Messages(cx.page.settings.lang).text("own-title")
     } else if report.outcome.is_some() {
         format!("{number}\u{2002}{}", report.story.title)
     } else {
@@ -118,7 +118,7 @@ fn screen(cx: ViewContext<'_>, screen: &Screen, canvas: &NodeRef) -> Html {
             data-verdict={debrief.map(|debrief| debrief.outcome.verdict.id())}
             data-left={debrief.map(|debrief| debrief.prices_left.to_string())}
         >
-            <p class="at-work" data-testid="drill-busy">{ messages.say("page-busy") }</p>
+            <p class="at-work" data-testid="drill-busy">{ messages.text("page-busy") }</p>
             { content }
         </main>
     }

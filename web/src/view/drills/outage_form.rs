@@ -34,13 +34,13 @@ impl Component for OutageFormView {
 
     fn view(&self, ctx: &Context<Self>) -> Html {
         let messages = ctx.props().messages;
-        let label = messages.say("page-own-field");
+        let label = messages.text("page-own-field");
         let oninput =
             ctx.link().callback(|event| OutageMsg::Pasted(platform::value_of_input(&event)));
         html! {
             <>
-                { heading(&messages.say("page-own"), None) }
-                <p class="aside">{ prose(&messages.say("page-own-how")) }</p>
+                { heading(&messages.text("page-own"), None) }
+                <p class="aside">{ prose(&messages.text("page-own-how")) }</p>
                 <textarea data-testid="own-nodes" spellcheck="false" aria-label={label.clone()} placeholder={label} {oninput} />
                 <div>if !self.form.outage.nodes.trim().is_empty() { { self.questions(ctx) } }</div>
             </>
@@ -58,8 +58,8 @@ impl OutageFormView {
         html! {
             <div class="own-questions">
                 for remark in remarks { <p data-testid="own-remark">{ prose(&remark) }</p> }
-                <h2>{ messages.say("page-own-died") }</h2>
-                <div class="died" role="group" aria-label={messages.say("page-own-died")}>
+                <h2>{ messages.text("page-own-died") }</h2>
+                <div class="died" role="group" aria-label={messages.text("page-own-died")}>
                     { for servers.iter().map(|server| self.checkbox(ctx, server)) }
                 </div>
                 <button
@@ -67,16 +67,16 @@ impl OutageFormView {
                     type="button"
                     role="checkbox"
                     data-testid="own-for-good"
-                    aria-checked={self.form.outage.is_for_good.to_string()}
+                    aria-checked={self.form.outage.is_permanent.to_string()}
                     onclick={ctx.link().callback(|_| OutageMsg::PermanentToggled)}
                 >
-                    { messages.say("page-own-for-good") }
+                    { messages.text("page-own-for-good") }
                 </button>
-                <p class="small-print">{ messages.say("page-own-link") }</p>
+                <p class="small-print">{ messages.text("page-own-link") }</p>
                 if let Some(href) = self.form.start_fragment() {
-                    <a class="main" data-testid="own-begin" {href}>{ messages.say("page-own-begin") }</a>
+                    <a class="main" data-testid="own-begin" {href}>{ messages.text("page-own-begin") }</a>
                 } else {
-                    <p class="aside">{ messages.say("own-nothing-died") }</p>
+                    <p class="aside">{ messages.text("own-nothing-died") }</p>
                 }
             </div>
         }
@@ -87,12 +87,12 @@ impl OutageFormView {
         let Candidate { port, is_down, .. } = *server;
         let role = match server.master {
             Some(master) => messages.count("page-replica-of", master),
-            None => messages.say("page-master"),
+            None => messages.text("page-master"),
         };
         let details = [
             Some(server.name.clone()).filter(|name| !name.is_empty()),
             Some(role),
-            is_down.then(|| messages.say("page-was-down")),
+            is_down.then(|| messages.text("page-was-down")),
         ];
         html! {
             <button
@@ -105,7 +105,7 @@ impl OutageFormView {
                 onclick={(!is_down).then(|| ctx.link().callback(move |_| OutageMsg::ServerToggled(port)))}
             >
                 <b>{ format!("{port} ") }</b>
-                <span>{ messages.list(details.into_iter().flatten()) }</span>
+                <span>{ messages.join_phrases(details.into_iter().flatten()) }</span>
             </button>
         }
     }

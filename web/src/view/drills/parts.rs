@@ -1,6 +1,6 @@
 //! Small views that several drill screens use.
 
-use slotscope_tutorial::drill::{Entry, Messages, Step, clock};
+use slotscope_tutorial::drill::{Entry, Messages, Step, format_clock};
 use yew::prelude::*;
 
 use crate::worker::drill::DrillError;
@@ -29,7 +29,7 @@ pub(super) fn prose(text: &str) -> Html {
 
 /// `label: text`, with the punctuation of the language.
 pub(super) fn labelled(label: &str, text: &str, messages: Messages) -> String {
-    messages.with("pair", &[("name", &label), ("what", &text)])
+    messages.format("pair", &[("name", &label), ("what", &text)])
 }
 
 pub(super) fn heading(text: &str, test_id: Option<&'static str>) -> Html {
@@ -43,10 +43,10 @@ pub(super) fn error_notice(error: &DrillError) -> Html {
 /// Steps with their output, as the terminal shows them.
 pub(super) fn transcript(entries: &[Entry], messages: Messages) -> Html {
     html! {
-        <div class="drill-log" data-testid="drill-log" role="log" tabindex="0" aria-label={messages.say("page-output")}>
+        <div class="drill-log" data-testid="drill-log" role="log" tabindex="0" aria-label={messages.text("page-output")}>
             for (index, entry) in entries.iter().enumerate() {
                 <div key={index} class="step" data-testid="drill-entry">
-                    <time aria-hidden="true">{ clock(entry.at) }</time>
+                    <time aria-hidden="true">{ format_clock(entry.at) }</time>
                     { entry_body(entry, messages) }
                 </div>
             }
@@ -55,7 +55,7 @@ pub(super) fn transcript(entries: &[Entry], messages: Messages) -> Html {
 }
 
 fn entry_body(entry: &Entry, messages: Messages) -> Html {
-    let (label, output) = (step_label(&entry.step, messages), &entry.said);
+    let (label, output) = (step_label(&entry.step, messages), &entry.output);
     match entry.step {
         Step::Line(_) => html! {
             <>

@@ -10,25 +10,25 @@ use yew::prelude::*;
 
 use super::{
     ViewContext,
-    marks::{arc, rim},
+    marks::{arc, outer_radius},
 };
 use crate::{
-    i18n::seconds,
-    scene::{NodeGlyph, Role, id_of, layout::is_crowd},
+    i18n::format_seconds,
+    scene::{NodeGlyph, Role, id_of, layout::is_crowded},
     t,
 };
 
 /// Length of an abbreviated node ID: short enough to compare at a glance.
-const INITIALS: usize = 4;
+const SHORT_ID_LEN: usize = 4;
 
 /// Returns the label lines that describe a node's own view.
-pub(super) fn lines(s: ViewContext<'_>, n: &NodeGlyph) -> Vec<Html> {
-    let (picture, staging, w) = (&s.run.picture, &s.page.staging, s.words);
+pub(super) fn label_lines(cx: ViewContext<'_>, n: &NodeGlyph) -> Vec<Html> {
+    let (picture, staging, w) = (&cx.run.picture, &cx.page.staging, cx.messages);
     let unit = |text: String| html! { <tspan class="unit">{ text }</tspan> };
     let mut lines = Vec::new();
     // A phone only has room for numbers. For masters, the failure ring already shows the same
     // flags.
-    let narrow = s.page.settings.narrow;
+    let narrow = cx.page.settings.narrow;
     let has_ring = n.role == Role::Voter && staging.shows(&Layer::Halo);
     if staging.shows(&Layer::Suspects)
         && !narrow
@@ -44,7 +44,7 @@ pub(super) fn lines(s: ViewContext<'_>, n: &NodeGlyph) -> Vec<Html> {
         lines.extend(peers_with(Health::Fail).map(|ports| unit(t!(w, "gave-up", ports = ports))));
     }
     if staging.shows(&Layer::Clocks)
-        && staging.points.contains(&Highlight::Node(n.port))
+        && staging.highlights.contains(&Highlight::Node(n.port))
         && let Some(machine) = picture.hosts.get(usize::from(n.host.0))
     {
         let now = i64::try_from(picture.now.as_millis()).unwrap_or(0) + machine.clock_ahead_ms;
@@ -63,52 +63,59 @@ pub(super) fn lines(s: ViewContext<'_>, n: &NodeGlyph) -> Vec<Html> {
     if staging.shows(&Layer::Initials)
         && let Some(id) = id_of(picture, n.host)
     {
-        let initials = id.as_str()[..INITIALS].to_owned();
+        let initials = id.as_str()[..SHORT_ID_LEN].to_owned();
         lines.push(html! { <tspan class="number">{ initials }{ "…" }</tspan> });
     }
     // On a projector, a fourth master would cover the word "not" in this label.
-    let is_tight = s.page.settings.on_wall() && s.run.scene.voters > 3;
-    if staging.shows(&Layer::Lids) && !is_tight && n.up && n.lid && n.role != Role::Replica {
+    let is_tight = cx.page.settings.is_projected() && cx.run.scene.voters > 3;
+    if staging.shows(&Layer::Lids)
+        && !is_tight
+        && n.up
+        && n.refuses_clients
+        && n.role != Role::Replica
+    {
         lines.push(unit(t!(w, "caption-lid")));
     }
     // Dimming alone could also mean "not highlighted", so add a label, unless the stage is small or
     // crowded.
-    let has_room = !staging.sparse && !is_crowd(s.run.scene.nodes.len());
-    if let Some(port) = staging.news_of().filter(|_| has_room && n.up && !has_news(s, n)) {
+    let has_room = !staging.sparse && !is_crowded(cx.run.scene.nodes.len());
+    if let Some(port) =
+        staging.gossip_subject().filter(|_| has_room && n.up && !knows_gossip_subject(cx, n))
+    {
         lines.push(unit(t!(w, "knows-not", port = port.to_string())));
     }
-    if is_deaf(s, n.host) {
+    if is_inbound_cut(cx, n.host) {
         lines.push(unit(t!(w, "deaf")));
     }
     lines
 }
 
 /// Whether `n` knows the node whose gossip the lesson follows. True if the lesson follows none.
-pub(super) fn has_news(s: ViewContext<'_>, n: &NodeGlyph) -> bool {
-    let picture = &s.run.picture;
-    let about = s.page.staging.news_of().and_then(|port| picture.by_port(port));
+pub(super) fn knows_gossip_subject(cx: ViewContext<'_>, n: &NodeGlyph) -> bool {
+    let picture = &cx.run.picture;
+    let about = cx.page.staging.gossip_subject().and_then(|port| picture.by_port(port));
     let knows = |id| picture.view(n.host).is_some_and(|view| view.peer(id).is_some());
     about.is_none_or(|about| n.host == about || id_of(picture, about).is_some_and(knows))
 }
 
 /// Whether all inbound links of a node are cut. Always false outside lessons.
-pub(super) fn is_deaf(s: ViewContext<'_>, host: HostIdx) -> bool {
-    let inbound_cuts = s.run.scene.cuts.iter().filter(|(_, to)| *to == host).count();
-    s.page.staging.layers.is_some()
+pub(super) fn is_inbound_cut(cx: ViewContext<'_>, host: HostIdx) -> bool {
+    let inbound_cuts = cx.run.scene.cuts.iter().filter(|(_, to)| *to == host).count();
+    cx.page.staging.layers.is_some()
         && inbound_cuts > 1
-        && inbound_cuts + 1 == s.run.scene.nodes.len()
+        && inbound_cuts + 1 == cx.run.scene.nodes.len()
 }
 
 /// Draws a dial for the time since the observing node last got a pong from `n`. A full circle is
 /// the node timeout, and the notch marks half of it.
-pub(super) fn age(s: ViewContext<'_>, n: &NodeGlyph) -> Option<Html> {
-    let (picture, staging) = (&s.run.picture, &s.page.staging);
+pub(super) fn pong_age_dial(cx: ViewContext<'_>, n: &NodeGlyph) -> Option<Html> {
+    let (picture, staging) = (&cx.run.picture, &cx.page.staging);
     let observer = picture.by_port(staging.clocks_of()?)?;
     let view = picture.view(observer).filter(|_| observer != n.host)?;
     let last_pong = view.peer(id_of(picture, n.host)?)?.pong_received?;
     let ms = |ms: u64| f64::from(u32::try_from(ms).unwrap_or(u32::MAX));
     let part = (ms(picture.now.ms_since(last_pong)) / ms(view.node_timeout_ms.max(1))).min(0.999);
-    let r = rim(s, n);
+    let r = outer_radius(cx, n);
     Some(html! {
         <g class="age" data-testid="age" data-node={n.port.to_string()} data-part={format!("{part:.2}")}>
             <circle class="clock" r={r.to_string()} />
@@ -120,27 +127,27 @@ pub(super) fn age(s: ViewContext<'_>, n: &NodeGlyph) -> Option<Html> {
 
 /// Returns the observer's entry for `n`: `Some(None)` if the observer does not know `n`, and `None`
 /// unless another node is the observer.
-fn known<'p>(s: ViewContext<'p>, n: &NodeGlyph) -> Option<Option<&'p PeerView>> {
-    let picture = &s.run.picture;
-    let view = picture.view(s.run.scene.eyes.filter(|eyes| *eyes != n.host)?)?;
+fn observer_entry<'p>(cx: ViewContext<'p>, n: &NodeGlyph) -> Option<Option<&'p PeerView>> {
+    let picture = &cx.run.picture;
+    let view = picture.view(cx.run.scene.viewpoint.filter(|eyes| *eyes != n.host)?)?;
     Some(id_of(picture, n.host).and_then(|id| view.peer(id)))
 }
 
 /// Whether the stage shows the view of a node that does not know `n`.
-pub(super) fn is_unknown(s: ViewContext<'_>, n: &NodeGlyph) -> bool {
-    known(s, n) == Some(None)
+pub(super) fn is_unknown(cx: ViewContext<'_>, n: &NodeGlyph) -> bool {
+    observer_entry(cx, n) == Some(None)
 }
 
 /// Returns label lines for the observer's mistaken view of `n`, if any, and the age of its last
 /// pong.
-pub(super) fn seen(s: ViewContext<'_>, n: &NodeGlyph) -> Option<Vec<Html>> {
-    let (picture, w) = (&s.run.picture, s.words);
+pub(super) fn observer_labels(cx: ViewContext<'_>, n: &NodeGlyph) -> Option<Vec<Html>> {
+    let (picture, w) = (&cx.run.picture, cx.messages);
     let unit = |text: String| html! { <tspan class="unit">{ text }</tspan> };
     // In a lesson, the text explains the observer's view.
-    if !s.page.route.shows_all() {
+    if !cx.page.route.shows_all() {
         return None;
     }
-    let Some(peer) = known(s, n)? else { return Some(vec![unit(t!(w, "seen-not"))]) };
+    let Some(peer) = observer_entry(cx, n)? else { return Some(vec![unit(t!(w, "seen-not"))]) };
     let is_replica = picture.view(n.host).map(|view| view.myself().is_replica);
     let is_running =
         picture.hosts.get(usize::from(n.host.0)).is_some_and(|host| host.up && !host.frozen);
@@ -153,8 +160,8 @@ pub(super) fn seen(s: ViewContext<'_>, n: &NodeGlyph) -> Option<Vec<Html>> {
         _ => None,
     };
     let mistake = mistake.map(|text| html! { <tspan class="trouble">{ text }</tspan> });
-    let age = peer.pong_received.map(|at| seconds(picture.now.ms_since(at)));
+    let age = peer.pong_received.map(|at| format_seconds(picture.now.ms_since(at)));
     // A crowded stage only has room for the mistake.
-    let age = age.filter(|_| !is_crowd(s.run.scene.nodes.len()));
+    let age = age.filter(|_| !is_crowded(cx.run.scene.nodes.len()));
     Some(mistake.into_iter().chain(age.map(|ago| unit(t!(w, "seen-ago", seconds = ago)))).collect())
 }

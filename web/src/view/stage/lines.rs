@@ -4,7 +4,7 @@ use slotscope_core::{node::MasterLink, sim::HostIdx};
 use slotscope_tutorial::{Highlight, Layer};
 use yew::prelude::*;
 
-use super::{ViewContext, at, beliefs, clear_point, middle};
+use super::{ViewContext, beliefs, find_marker_position, link_midpoint, node_position};
 use crate::{
     model::{Side, Tool},
     scene::{NodeGlyph, arc, id_of},
@@ -15,11 +15,11 @@ use crate::{
 const MESH_MAX: usize = 12;
 
 /// Draws a line between each pair of nodes of which at least one knows the other.
-pub(super) fn bus(s: ViewContext<'_>, nodes: &[&NodeGlyph]) -> Vec<Html> {
+pub(super) fn bus_links(cx: ViewContext<'_>, nodes: &[&NodeGlyph]) -> Vec<Html> {
     if nodes.len() > MESH_MAX {
         return Vec::new();
     }
-    let picture = &s.run.picture;
+    let picture = &cx.run.picture;
     let knows = |a: &NodeGlyph, b: &NodeGlyph| {
         let peer = id_of(picture, b.host).and_then(|id| picture.view(a.host)?.peer(id));
         peer.is_some_and(|peer| !peer.handshake)
@@ -28,10 +28,15 @@ pub(super) fn bus(s: ViewContext<'_>, nodes: &[&NodeGlyph]) -> Vec<Html> {
     for (i, a) in nodes.iter().enumerate() {
         for b in nodes[..i].iter().filter(|b| knows(a, b) || knows(b, a)) {
             // A link that is cut in both directions is drawn with the cut marker instead.
-            let cuts = &s.run.scene.cuts;
+            let cuts = &cx.run.scene.cuts;
             let is_cut = cuts.contains(&(a.host, b.host)) && cuts.contains(&(b.host, a.host));
             if !is_cut {
-                lines.push(line("bus-line", format!("{}-{}", a.port, b.port), at(s, a), at(s, b)));
+                lines.push(line(
+                    "bus-line",
+                    format!("{}-{}", a.port, b.port),
+                    node_position(cx, a),
+                    node_position(cx, b),
+                ));
             }
         }
     }
@@ -48,9 +53,9 @@ fn line(class: &'static str, key: String, from: (f64, f64), to: (f64, f64)) -> H
 }
 
 /// Draws the replication link from a replica's master to the replica.
-pub(super) fn copy(s: ViewContext<'_>, node: &NodeGlyph) -> Option<Html> {
-    let master = s.run.scene.node(node.master?)?;
-    let side = |of: &NodeGlyph| s.run.scene.sides.get(usize::from(of.host.0));
+pub(super) fn replication_link(cx: ViewContext<'_>, node: &NodeGlyph) -> Option<Html> {
+    let master = cx.run.scene.node(node.master?)?;
+    let side = |of: &NodeGlyph| cx.run.scene.sides.get(usize::from(of.host.0));
     let class = match node.repl.map(|r| r.link) {
         // A partition breaks the link before either node notices.
         _ if side(master) != side(node) => "link down",
@@ -58,17 +63,17 @@ pub(super) fn copy(s: ViewContext<'_>, node: &NodeGlyph) -> Option<Html> {
         Some(MasterLink::Syncing) => "link syncing",
         Some(MasterLink::Down(_) | MasterLink::None) | None => "link down",
     };
-    let tone = s.page.staging.tone(Highlight::Node(node.port));
+    let tone = cx.page.staging.dim_class(Highlight::Node(node.port));
     Some(html! {
         <g key={format!("link-{}", node.port)} class={classes!(ViewContext::shard_class(node.shard), tone)}>
-            { line(class, node.port.to_string(), at(s, master), at(s, node)) }
+            { line(class, node.port.to_string(), node_position(cx, master), node_position(cx, node)) }
         </g>
     })
 }
 
 /// Draws the cut from `a` to `b`. Returns the line, layered below the nodes, and the scissors icon,
 /// layered above them.
-pub(super) fn cut(s: ViewContext<'_>, a: HostIdx, b: HostIdx) -> Option<(Html, Html)> {
+pub(super) fn cut_link(s: ViewContext<'_>, a: HostIdx, b: HostIdx) -> Option<(Html, Html)> {
     // A two-way cut gets a single marker.
     let both = s.run.scene.cuts.contains(&(b, a));
     if both && a > b {
@@ -76,23 +81,27 @@ pub(super) fn cut(s: ViewContext<'_>, a: HostIdx, b: HostIdx) -> Option<(Html, H
     }
     let (a, b) = (s.run.scene.node(a)?, s.run.scene.node(b)?);
     // A node with all inbound links cut gets one label instead of a marker on every link.
-    if beliefs::is_deaf(s, b.host) || (both && beliefs::is_deaf(s, a.host)) {
+    if beliefs::is_inbound_cut(s, b.host) || (both && beliefs::is_inbound_cut(s, a.host)) {
         return None;
     }
     // A power failure is modeled as a cut, but the link itself is intact.
-    if s.run.scene.apart.is_some() && !a.up {
+    if s.run.scene.two_machines.is_some() && !a.up {
         return None;
     }
     // Draw a line for the cut unless there already is one.
     let is_replication = a.master == Some(b.host) || b.master == Some(a.host);
     let has_lines = s.page.staging.layers.is_some() && s.page.staging.shows(&Layer::Bus);
     let needs_line = !is_replication && (both || !has_lines);
-    let ((x1, y1), (x2, y2)) = (at(s, a), at(s, b));
+    let ((x1, y1), (x2, y2)) = (node_position(s, a), node_position(s, b));
     let (dx, dy) = (x2 - x1, y2 - y1);
     // Curve around any third node, or the link would appear to end there.
-    let detour = arc::round(&s.run.scene, a, b).filter(|_| needs_line);
+    let detour = arc::detour(&s.run.scene, a, b).filter(|_| needs_line);
     let (d, (x, y)) = detour.unwrap_or_else(|| {
-        let mark = if is_replication { middle(s, a, b) } else { clear_point(s, a, b, &[]) };
+        let mark = if is_replication {
+            link_midpoint(s, a, b)
+        } else {
+            find_marker_position(s, a, b, &[])
+        };
         (format!("M{x1:.1} {y1:.1}L{x2:.1} {y2:.1}"), mark)
     });
     let line = html! { if needs_line { <path class={if both { "bus-line off" } else { "bus-line" }} {d} /> } };
@@ -104,7 +113,7 @@ pub(super) fn cut(s: ViewContext<'_>, a: HostIdx, b: HostIdx) -> Option<(Html, H
                 <path d="M-9 -6L8 5M-9 6L8 -5" /><circle cx="-9" cy="-8" r="3.4" /><circle cx="-9" cy="8" r="3.4" />
                 if !both {
                     // The arrow shows the blocked direction.
-                    <title>{ t!(s.words, "cut-one-way", from = a.port.to_string(), to = b.port.to_string()) }</title>
+                    <title>{ t!(s.messages, "cut-one-way", from = a.port.to_string(), to = b.port.to_string()) }</title>
                     <path transform={format!("rotate({:.0})", dy.atan2(dx).to_degrees())} d="M15 0h11M21 -5l6 5l-6 5" />
                 }
             </g>
@@ -115,13 +124,13 @@ pub(super) fn cut(s: ViewContext<'_>, a: HostIdx, b: HostIdx) -> Option<(Html, H
 
 /// Draws a partition as a band around every group but the first. A lesson can outline a group
 /// before the partition starts.
-pub(super) fn fences(s: ViewContext<'_>) -> Html {
-    let (scene, staging) = (&s.run.scene, &s.page.staging);
-    let chosen: Option<Vec<u8>> = match &s.run.tool {
-        Tool::Wall(sides) => {
+pub(super) fn partition_boundaries(cx: ViewContext<'_>) -> Html {
+    let (scene, staging) = (&cx.run.scene, &cx.page.staging);
+    let chosen: Option<Vec<u8>> = match &cx.run.tool {
+        Tool::Partition(sides) => {
             Some(sides.iter().map(|side| if *side == Side::Far { 2 } else { 1 }).collect())
         }
-        Tool::None | Tool::Link(_) | Tool::Aim(_) => None,
+        Tool::None | Tool::Link(_) | Tool::PickNode(_) => None,
     };
     let is_partitioned = scene.sides.iter().any(|side| *side > 0);
     let planned = staging.room().filter(|_| chosen.is_none() && !is_partitioned).map(|ports| {
@@ -146,9 +155,9 @@ pub(super) fn fences(s: ViewContext<'_>) -> Html {
     let boundaries = groups.iter().map(|group| {
         let in_group = scene.nodes.iter().zip(sides).filter(|(_, side)| *side == group);
         let mut members: Vec<&NodeGlyph> = in_group.map(|(node, _)| node).collect();
-        members.sort_by(|a, b| a.place.angle.total_cmp(&b.place.angle));
+        members.sort_by(|a, b| a.position.angle.total_cmp(&b.position.angle));
         let with_app = *group == 1 && staging.shows(&Layer::App);
-        let (servers, program) = outline(s, &members, with_app);
+        let (servers, program) = outline(cx, &members, with_app);
         let layer = |class: &'static str| {
             html! {
                 <g {class}>
@@ -168,18 +177,23 @@ pub(super) fn fences(s: ViewContext<'_>) -> Html {
 
 /// Returns an SVG path through the centers of a group's nodes and, if `with_app`, a second one that
 /// extends to the application.
-fn outline(s: ViewContext<'_>, members: &[&NodeGlyph], with_app: bool) -> (String, Option<String>) {
+fn outline(
+    cx: ViewContext<'_>,
+    members: &[&NodeGlyph],
+    with_app: bool,
+) -> (String, Option<String>) {
     let mut servers = String::new();
     for (n, node) in members.iter().enumerate() {
-        let (x, y) = at(s, node);
+        let (x, y) = node_position(cx, node);
         servers.push_str(&format!("{}{x:.1} {y:.1}", if n == 0 { "M" } else { "L" }));
     }
     if members.len() == 1 {
         servers.push_str("h0.1");
     }
     let program = with_app.then(|| {
-        let frame = &s.run.scene.frame;
-        let ((x, y), half) = ((frame.centre.0, frame.foot.0), (frame.foot.1 / 2.0 - 24.0).max(0.0));
+        let frame = &cx.run.scene.frame;
+        let ((x, y), half) =
+            ((frame.centre.0, frame.app_row.0), (frame.app_row.1 / 2.0 - 24.0).max(0.0));
         format!("{servers}L{x} {y}ZM{} {y}H{}", x - half, x + half)
     });
     (servers, program)

@@ -6,27 +6,27 @@ use slotscope_tutorial::{Highlight, Layer};
 use yew::prelude::*;
 
 use super::{
-    super::{app::Event, letter},
-    ViewContext, at, beliefs, marks, sentinels,
+    super::{app::Event, shard_letter},
+    ViewContext, beliefs, marks, node_position, sentinels,
 };
 use crate::{
     i18n,
     model::{LessonMsg, Msg, Side, Tool},
     scene::{
         NodeGlyph, Role,
-        layout::{is_crowd, is_nameless},
+        layout::{is_crowded, is_too_small_for_label},
     },
     t,
 };
 
 /// Draws a node and its decorations.
-pub(super) fn node(s: ViewContext<'_>, n: &NodeGlyph) -> Html {
-    let (page, staging) = (s.page, &s.page.staging);
-    let (x, y) = at(s, n);
-    let selected = s.run.selected == Some(n.host);
-    let far = matches!(&s.run.tool, Tool::Wall(sides)
+pub(super) fn node(cx: ViewContext<'_>, n: &NodeGlyph) -> Html {
+    let (page, staging) = (cx.page, &cx.page.staging);
+    let (x, y) = node_position(cx, n);
+    let selected = cx.run.selected == Some(n.host);
+    let far = matches!(&cx.run.tool, Tool::Partition(sides)
         if sides.get(usize::from(n.host.0)) == Some(&Side::Far));
-    let unknown = beliefs::is_unknown(s, n);
+    let unknown = beliefs::is_unknown(cx, n);
     let shows_owners = staging.shows(&Layer::Owners);
     let in_lab = page.route.shows_all();
     let class = classes!(
@@ -34,35 +34,35 @@ pub(super) fn node(s: ViewContext<'_>, n: &NodeGlyph) -> Html {
         n.role.id(),
         if shows_owners { ViewContext::shard_class(n.shard) } else { "shard-none".into() },
         // A node without slots is only styled differently once other nodes own slots.
-        (n.role == Role::Empty && n.up && s.run.scene.voters > 0 && shows_owners)
+        (n.role == Role::Empty && n.up && cx.run.scene.voters > 0 && shows_owners)
             .then_some("apart"),
         (!n.up).then_some("dead"),
         n.frozen.then_some("frozen"),
-        ((in_lab || staging.shows(&Layer::Lids)) && n.up && n.lid).then_some("closed"),
+        ((in_lab || staging.shows(&Layer::Lids)) && n.up && n.refuses_clients).then_some("closed"),
         selected.then_some("selected"),
         far.then_some("far"),
         unknown.then_some("unknown"),
-        tone(s, n),
-        (staging.pointed == Some(n.port)).then_some("pointed"),
-        is_nameless(&n.place).then_some("nameless"),
+        dim_class(cx, n),
+        (staging.hovered == Some(n.port)).then_some("pointed"),
+        is_too_small_for_label(&n.position).then_some("nameless"),
     );
-    let text = sentence(s, n);
+    let text = describe_node(cx, n);
     let is_interactive = page.lesson.is_free() || page.route.shows_all();
-    let roving = is_interactive && s.run.selected.map_or(n.host.0 == 0, |h| h == n.host);
+    let roving = is_interactive && cx.run.selected.map_or(n.host.0 == 0, |h| h == n.host);
     let (host, port) = (n.host, n.port);
-    let onclick = s.link.callback(move |e: MouseEvent| {
+    let onclick = cx.link.callback(move |e: MouseEvent| {
         e.stop_propagation();
-        Event::Page(Msg::NodeChosen(host))
+        Event::Page(Msg::NodeClicked(host))
     });
-    let master = n.master.map(|m| s.run.picture.port(m).to_string()).unwrap_or_default();
-    let point = |port| s.on(Msg::Lesson(LessonMsg::Pointed(port)));
+    let master = n.master.map(|m| cx.run.picture.port(m).to_string()).unwrap_or_default();
+    let point = |port| cx.on(Msg::Lesson(LessonMsg::Hover(port)));
     html! {
         <g
             key={port.to_string()}
             {class}
             style={format!("transform:translate({x:.1}px,{y:.1}px)")}
             role={if is_interactive { "button" } else { "img" }}
-            data-answers={page.answer_of(host).is_some().then_some("true")}
+            data-answers={page.quiz_answer_for(host).is_some().then_some("true")}
             tabindex={is_interactive.then_some(if roving { "0" } else { "-1" })}
             aria-pressed={is_interactive.then(|| selected.to_string())}
             {onclick}
@@ -71,9 +71,9 @@ pub(super) fn node(s: ViewContext<'_>, n: &NodeGlyph) -> Html {
             data-testid="node"
             data-node={port.to_string()}
             data-role={n.role.id()}
-            data-circle={n.place.circle.id()}
+            data-circle={n.position.circle.id()}
             data-master={master}
-            data-shard={letter(n.shard)}
+            data-shard={shard_letter(n.shard)}
             data-health={health_id(n.health)}
             data-up={n.up.to_string()}
             data-frozen={n.frozen.to_string()}
@@ -82,18 +82,18 @@ pub(super) fn node(s: ViewContext<'_>, n: &NodeGlyph) -> Html {
             data-selected={selected.to_string()}
         >
             <title>{ text }</title>
-            <circle class="touch" r={(n.place.r + 10.0).max(24.0).to_string()} />
-            if staging.shows(&Layer::Machines) && s.run.scene.apart.is_none() && (!n.up || is_subject(s, n)) { { machine(s, n) } }
-            { body(s, n) }
-            { names(s, n, shows_owners) }
-            if n.frozen { { bars(n.place.r) } }
-            { marks::marks(s, n, selected) }
+            <circle class="touch" r={(n.position.r + 10.0).max(24.0).to_string()} />
+            if staging.shows(&Layer::Machines) && cx.run.scene.two_machines.is_none() && (!n.up || is_subject(cx, n)) { { machine(cx, n) } }
+            { body(cx, n) }
+            { names(cx, n, shows_owners) }
+            if n.frozen { { pause_icon(n.position.r) } }
+            { marks::marks(cx, n, selected) }
         </g>
     }
 }
 
 /// Draws the pause icon below the name of a frozen node.
-fn bars(r: f64) -> Html {
+fn pause_icon(r: f64) -> Html {
     let (x, y, long) = (r * 0.13, r * 0.36, r * 0.36);
     html! { <path class="bars" d={format!("M-{x:.1} {y:.1}v{long:.1}M{x:.1} {y:.1}v{long:.1}")} /> }
 }
@@ -108,9 +108,9 @@ pub(in super::super) const fn health_id(health: Health) -> &'static str {
 }
 
 /// Draws a master as a disc, and a replica as a square filled in proportion to its data.
-fn body(s: ViewContext<'_>, n: &NodeGlyph) -> Html {
-    let r = n.place.r;
-    if n.role == Role::Watcher {
+fn body(cx: ViewContext<'_>, n: &NodeGlyph) -> Html {
+    let r = n.position.r;
+    if n.role == Role::Sentinel {
         return sentinels::eye(n);
     }
     if n.role != Role::Replica {
@@ -123,7 +123,7 @@ fn body(s: ViewContext<'_>, n: &NodeGlyph) -> Html {
         };
     }
     let (corner, side) = ((-r).to_string(), (2.0 * r).to_string());
-    let fill_height = 2.0 * r * marks::share(s, n);
+    let fill_height = 2.0 * r * marks::replicated_fraction(cx, n);
     html! {
         <>
             <rect class="body" x={corner.clone()} y={corner.clone()} width={side.clone()} height={side.clone()} rx={(r * 0.31).to_string()} />
@@ -138,26 +138,27 @@ fn body(s: ViewContext<'_>, n: &NodeGlyph) -> Html {
 
 /// Returns the class that dims a node that is not highlighted or, when the lesson follows gossip,
 /// has not received it yet.
-fn tone(s: ViewContext<'_>, n: &NodeGlyph) -> Option<&'static str> {
-    let staging = &s.page.staging;
-    if staging.news_of().and_then(|port| s.run.picture.by_port(port)).is_none() {
-        return staging.tone(Highlight::Node(n.port));
+fn dim_class(cx: ViewContext<'_>, n: &NodeGlyph) -> Option<&'static str> {
+    let staging = &cx.page.staging;
+    if staging.gossip_subject().and_then(|port| cx.run.picture.by_port(port)).is_none() {
+        return staging.dim_class(Highlight::Node(n.port));
     }
-    (!beliefs::has_news(s, n)).then_some("pale")
+    (!beliefs::knows_gossip_subject(cx, n)).then_some("pale")
 }
 
 /// Whether `n` is a master that the lesson highlights with a ring.
-fn is_subject(s: ViewContext<'_>, n: &NodeGlyph) -> bool {
-    let staging = &s.page.staging;
-    n.role == Role::Voter && staging.ringed && staging.points.contains(&Highlight::Node(n.port))
+fn is_subject(cx: ViewContext<'_>, n: &NodeGlyph) -> bool {
+    let staging = &cx.page.staging;
+    n.role == Role::Voter && staging.ringed && staging.highlights.contains(&Highlight::Node(n.port))
 }
 
 /// Draws the machine around a node. It stays on when the process dies, unless the power failed.
-fn machine(s: ViewContext<'_>, n: &NodeGlyph) -> Html {
+fn machine(cx: ViewContext<'_>, n: &NodeGlyph) -> Html {
     // A power failure shows as a stopped process with a cut outbound link.
-    let is_powered_off = !n.up && s.run.scene.cuts.iter().any(|(from, _)| *from == n.host);
-    let half = n.place.r + 16.0;
-    let text = if is_powered_off { t!(s.words, "machine-off") } else { t!(s.words, "machine-on") };
+    let is_powered_off = !n.up && cx.run.scene.cuts.iter().any(|(from, _)| *from == n.host);
+    let half = n.position.r + 16.0;
+    let text =
+        if is_powered_off { t!(cx.messages, "machine-off") } else { t!(cx.messages, "machine-on") };
     html! {
         <g class={if is_powered_off { "machine dark" } else { "machine" }}>
             <rect x={(-half).to_string()} y={(-half).to_string()} width={(2.0 * half).to_string()} height={(2.0 * half).to_string()} rx="10" />
@@ -166,11 +167,11 @@ fn machine(s: ViewContext<'_>, n: &NodeGlyph) -> Html {
     }
 }
 
-fn names(s: ViewContext<'_>, n: &NodeGlyph, shows_owners: bool) -> Html {
-    let size = s.run.scene.frame.text;
-    let is_crowd = is_crowd(s.run.scene.nodes.len());
-    let is_lettered = shows_owners && !is_crowd && sentinels::is_lettered(s, n);
-    let letter = if is_lettered { letter(n.shard) } else { String::new() };
+fn names(cx: ViewContext<'_>, n: &NodeGlyph, shows_owners: bool) -> Html {
+    let size = cx.run.scene.frame.font_size;
+    let is_crowd = is_crowded(cx.run.scene.nodes.len());
+    let is_lettered = shows_owners && !is_crowd && sentinels::shows_shard_letter(cx, n);
+    let letter = if is_lettered { shard_letter(n.shard) } else { String::new() };
     let y = if letter.is_empty() { size * 0.36 } else { size * 0.55 };
     html! {
         <>
@@ -181,33 +182,33 @@ fn names(s: ViewContext<'_>, n: &NodeGlyph, shows_owners: bool) -> Html {
 }
 
 /// Describes a node in one sentence, for screen readers.
-pub(super) fn sentence(s: ViewContext<'_>, n: &NodeGlyph) -> String {
-    let (w, page) = (s.words, s.page);
+pub(super) fn describe_node(cx: ViewContext<'_>, n: &NodeGlyph) -> String {
+    let (w, page) = (cx.messages, cx.page);
     let port = n.port.to_string();
     if !page.staging.shows(&Layer::Owners) {
         return port;
     }
-    let shard = letter(n.shard);
+    let shard = shard_letter(n.shard);
     let mut text = match (n.role, n.master) {
         (Role::Voter, _) => t!(w, "node-master", port = port, shard = shard),
         (Role::Replica, Some(master)) => t!(
             w,
             "node-replica",
             port = port,
-            master = s.run.picture.port(master).to_string(),
+            master = cx.run.picture.port(master).to_string(),
             shard = shard
         ),
         (Role::Replica, None) => t!(w, "node-replica-lost", port = port),
         (Role::Empty, _) => t!(w, "node-empty", port = port),
-        (Role::Lone, _) => t!(w, "node-lone", port = port),
-        (Role::Watcher, _) => t!(w, "node-watcher", port = port),
+        (Role::Standalone, _) => t!(w, "node-lone", port = port),
+        (Role::Sentinel, _) => t!(w, "node-watcher", port = port),
     };
     let mut add = |more: String| {
         text.push_str(&t!(w, "and"));
         text.push_str(&more);
     };
     if !n.up {
-        add(marks::down(s));
+        add(marks::down_label(cx));
     }
     if n.frozen {
         add(t!(w, "caption-frozen"));
@@ -224,11 +225,11 @@ pub(super) fn sentence(s: ViewContext<'_>, n: &NodeGlyph) -> String {
     if !page.route.shows_all() {
         return text;
     }
-    let host = s.run.picture.hosts.get(usize::from(n.host.0));
+    let host = cx.run.picture.hosts.get(usize::from(n.host.0));
     if let Some(name) = host.and_then(|host| host.runs.own_name()) {
         add(name.into());
     }
-    if n.lid {
+    if n.refuses_clients {
         add(t!(w, "lid"));
     }
     if let Some(epoch) = n.epoch {
@@ -237,12 +238,17 @@ pub(super) fn sentence(s: ViewContext<'_>, n: &NodeGlyph) -> String {
     if let Some(repl) = &n.repl {
         add(match repl.link {
             MasterLink::Up => {
-                t!(w, "node-link-up", offset = w.number(repl.offset), gap = repl.gap().unwrap_or(0))
+                t!(
+                    w,
+                    "node-link-up",
+                    offset = w.format_number(repl.offset),
+                    gap = repl.lag().unwrap_or(0)
+                )
             }
             MasterLink::Syncing => t!(w, "node-link-syncing"),
             MasterLink::Down(since) => {
-                let for_ms = s.run.picture.now.ms_since(since);
-                t!(w, "node-link-down", seconds = i18n::seconds(for_ms))
+                let for_ms = cx.run.picture.now.ms_since(since);
+                t!(w, "node-link-down", seconds = i18n::format_seconds(for_ms))
             }
             MasterLink::None => String::new(),
         });

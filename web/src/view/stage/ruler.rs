@@ -7,7 +7,7 @@ use slotscope_tutorial::{Highlight, Layer};
 use yew::prelude::*;
 
 use super::{
-    super::{app::Event, letter},
+    super::{app::Event, shard_letter},
     ViewContext,
 };
 use crate::{
@@ -19,20 +19,20 @@ use crate::{
 /// Ranges with fewer slots are thinner than a line, so they are drawn on top of their neighbors.
 const NARROW: u32 = 60;
 /// The most markers that fit side by side.
-const NEEDLES_MAX: usize = 3;
+const MARKERS_MAX: usize = 3;
 
 /// Draws the ruler and its markers.
-pub(super) fn ruler(s: ViewContext<'_>) -> Html {
-    let staging = &s.page.staging;
-    let observers: Vec<u16> = staging.believers().collect();
+pub(super) fn ruler(cx: ViewContext<'_>) -> Html {
+    let staging = &cx.page.staging;
+    let observers: Vec<u16> = staging.slot_map_ports().collect();
     if !observers.is_empty() {
         return html! {
-            <g class={classes!("ruler", staging.tone(Highlight::Ruler))} role="group" aria-label={t!(s.words, "ruler")}>
-                { for (0_u32..).zip(observers).filter_map(|(row, port)| believed(s, row, port)) }
+            <g class={classes!("ruler", staging.dim_class(Highlight::Ruler))} role="group" aria-label={t!(cx.messages, "ruler")}>
+                { for (0_u32..).zip(observers).filter_map(|(row, port)| node_slot_map(cx, row, port)) }
             </g>
         };
     }
-    let (x, y, width, height) = s.run.scene.frame.ruler;
+    let (x, y, width, height) = cx.run.scene.frame.ruler;
     let ticks: String = (0..=16_u32)
         .map(|n| {
             let length = if n % 4 == 0 { 7.0 } else { 4.2 };
@@ -41,12 +41,12 @@ pub(super) fn ruler(s: ViewContext<'_>) -> Html {
         .collect();
     let shows_owners = staging.shows(&Layer::Owners);
     let (wide, narrow): (Vec<&Segment>, Vec<&Segment>) =
-        s.run.scene.ruler.iter().partition(|segment| segment.len() >= NARROW);
+        cx.run.scene.ruler.iter().partition(|segment| segment.len() >= NARROW);
     let text = y + height / 2.0;
     html! {
-        <g class={classes!("ruler", staging.tone(Highlight::Ruler))} role="group" aria-label={t!(s.words, "ruler")}>
+        <g class={classes!("ruler", staging.dim_class(Highlight::Ruler))} role="group" aria-label={t!(cx.messages, "ruler")}>
             if shows_owners {
-                { for wide.iter().chain(&narrow).map(|segment| piece(s, segment, s.run.scene.frame.ruler)) }
+                { for wide.iter().chain(&narrow).map(|segment| slot_range(cx, segment, cx.run.scene.frame.ruler)) }
             } else {
                 <rect class="band unowned-slots" x={x.to_string()} y={y.to_string()} width={width.to_string()} height={height.to_string()} rx="4" />
                 <text class="band-name unowned-slots" x={(x + 12.0).to_string()} y={text.to_string()}>{ "0" }</text>
@@ -55,21 +55,21 @@ pub(super) fn ruler(s: ViewContext<'_>) -> Html {
             // Omit the scale when the ranges show their slot numbers: it would only clutter the key
             // labels.
             if !shows_owners || !staging.shows(&Layer::Needle) { <path class="ticks" d={ticks} /> }
-            if staging.layers.is_none() { { for open_slots(s) } }
-            if staging.shows(&Layer::Needle) || types_a_key(s) { { needles(s) } }
+            if staging.layers.is_none() { { for open_slots(cx) } }
+            if staging.shows(&Layer::Needle) || is_typing_key(cx) { { key_markers(cx) } }
         </g>
     }
 }
 
 /// Marks migrating slots in the colors of their source and target.
-fn open_slots(s: ViewContext<'_>) -> Vec<Html> {
-    let picture = &s.run.picture;
-    let (x, y, width, height) = s.run.scene.frame.ruler;
-    let open = picture.here().filter_map(|host| Some((host, picture.view(host)?)));
+fn open_slots(cx: ViewContext<'_>) -> Vec<Html> {
+    let picture = &cx.run.picture;
+    let (x, y, width, height) = cx.run.scene.frame.ruler;
+    let open = picture.present_hosts().filter_map(|host| Some((host, picture.view(host)?)));
     let migrations = open.flat_map(|(from, view)| {
         view.migrating.iter().map(move |(slot, to)| (*slot, from, picture.ids.get(to).copied()))
     });
-    migrations.take(NEEDLES_MAX)
+    migrations.take(MARKERS_MAX)
         .map(|(slot, from, to)| {
             let at = x + on_ruler(u32::from(slot.get()), width);
             let half = |host: Option<_>, left: f64| {
@@ -86,41 +86,41 @@ fn open_slots(s: ViewContext<'_>) -> Vec<Html> {
 }
 
 /// Draws one node's view of the slot map in the given row.
-fn believed(s: ViewContext<'_>, row: u32, port: u16) -> Option<Html> {
-    let page = s.page;
+fn node_slot_map(cx: ViewContext<'_>, row: u32, port: u16) -> Option<Html> {
+    let page = cx.page;
     let observer =
-        s.run.picture.by_port(port).filter(|host| s.run.picture.view(*host).is_some())?;
-    let (x, y, width, height) = s.run.scene.frame.ruler;
-    let (size, row_height) = (s.run.scene.frame.text, height * 0.72);
+        cx.run.picture.by_port(port).filter(|host| cx.run.picture.view(*host).is_some())?;
+    let (x, y, width, height) = cx.run.scene.frame.ruler;
+    let (size, row_height) = (cx.run.scene.frame.font_size, height * 0.72);
     let top = (y - height * 0.3).max(1.0) + f64::from(row) * (row_height + 2.0);
     // Leave room on the left for the node's name.
     let indent = size * if page.staging.sparse { 3.0 } else { 7.6 };
     let place = (x + indent, top, width - indent, row_height);
-    let slots = owners::segments(&s.run.picture, Some(observer));
+    let slots = owners::segments(&cx.run.picture, Some(observer));
     Some(html! {
         <g class="believed" data-testid="believed" data-node={port.to_string()}>
             <text class="small" x={x.to_string()} y={(top + row_height / 2.0 + size * 0.25).to_string()}>
-                if page.staging.sparse { { port } } else { { t!(s.words, "believes", port = port.to_string()) } }
+                if page.staging.sparse { { port } } else { { t!(cx.messages, "believes", port = port.to_string()) } }
             </text>
-            { for slots.iter().map(|segment| piece(s, segment, place)) }
+            { for slots.iter().map(|segment| slot_range(cx, segment, place)) }
         </g>
     })
 }
 
-fn piece(s: ViewContext<'_>, segment: &Segment, place: (f64, f64, f64, f64)) -> Html {
-    let (page, w) = (s.page, s.words);
+fn slot_range(cx: ViewContext<'_>, segment: &Segment, place: (f64, f64, f64, f64)) -> Html {
+    let (page, w) = (cx.page, cx.messages);
     let (x, y, width, height) = place;
     let left = x + on_ruler(u32::from(segment.from), width);
     // Leave a thin gap between ranges, but keep a single slot visible.
     let band_width = (on_ruler(segment.len(), width) - 2.0).max(5.0);
     let (from, to) = (segment.from.to_string(), segment.to.to_string());
     let owner = segment.owner;
-    let port = owner.map_or_else(String::new, |owner| s.run.picture.port(owner).to_string());
-    let served = owner.is_some_and(|owner| s.run.picture.is_up(owner));
+    let port = owner.map_or_else(String::new, |owner| cx.run.picture.port(owner).to_string());
+    let served = owner.is_some_and(|owner| cx.run.picture.is_up(owner));
     let shows_refusal = page.route.shows_all() || page.staging.shows(&Layer::Lids);
-    let closed =
-        shows_refusal && owner.and_then(|owner| s.run.scene.node(owner)).is_some_and(|n| n.lid);
-    let shard = letter(segment.shard);
+    let closed = shows_refusal
+        && owner.and_then(|owner| cx.run.scene.node(owner)).is_some_and(|n| n.refuses_clients);
+    let shard = shard_letter(segment.shard);
     let middle = left + band_width / 2.0;
     let text = y + height / 2.0;
     let label = match owner {
@@ -157,7 +157,7 @@ fn piece(s: ViewContext<'_>, segment: &Segment, place: (f64, f64, f64, f64)) -> 
     };
     // Interrupt the texture line for the label.
     let gap = f64::from(u32::try_from(label.chars().count()).unwrap_or(0))
-        * s.run.scene.frame.text
+        * cx.run.scene.frame.font_size
         * 0.24
         + 10.0;
     let texture = (band_width > 120.0 && owner.is_some()).then(|| {
@@ -172,7 +172,7 @@ fn piece(s: ViewContext<'_>, segment: &Segment, place: (f64, f64, f64, f64)) -> 
     });
     // The badge with the range's config epoch.
     let epoch_badge = (owner.is_some() && page.staging.shows(&Layer::Flags) && band_width > 74.0).then(|| {
-        let (text, side) = (s.run.scene.frame.text, s.run.scene.frame.text * 1.5);
+        let (text, side) = (cx.run.scene.frame.font_size, cx.run.scene.frame.font_size * 1.5);
         html! {
             <g class="flag" data-testid="flag" data-epoch={segment.epoch.to_string()}>
                 <rect x={(left + 4.0).to_string()} y={(y + 2.0).to_string()} width={side.to_string()} height={(height - 4.0).to_string()} rx="3" />
@@ -181,9 +181,9 @@ fn piece(s: ViewContext<'_>, segment: &Segment, place: (f64, f64, f64, f64)) -> 
         }
     });
     let onclick = owner.map(|owner| {
-        s.link.callback(move |e: MouseEvent| {
+        cx.link.callback(move |e: MouseEvent| {
             e.stop_propagation();
-            Event::Page(Msg::NodeChosen(owner))
+            Event::Page(Msg::NodeClicked(owner))
         })
     });
     html! {
@@ -209,41 +209,41 @@ fn piece(s: ViewContext<'_>, segment: &Segment, place: (f64, f64, f64, f64)) -> 
 }
 
 /// Whether a command with a key is being typed in the lab.
-fn types_a_key(s: ViewContext<'_>) -> bool {
-    matches!(s.page.route, Route::Lab { .. }) && s.page.console.needle().is_some()
+fn is_typing_key(cx: ViewContext<'_>) -> bool {
+    matches!(cx.page.route, Route::Lab { .. }) && cx.page.console.key_location().is_some()
 }
 
 /// Marks the slots of the typed keys.
-fn needles(s: ViewContext<'_>) -> Html {
-    let layers = s.page.staging.layers.iter().flatten();
+fn key_markers(cx: ViewContext<'_>) -> Html {
+    let layers = cx.page.staging.layers.iter().flatten();
     let mut keys: Vec<String> = layers
         .filter_map(|layer| match layer {
             Layer::Key(key) => Some(key.clone()),
             _ => None,
         })
         .collect();
-    for exchange in &s.run.details.talks {
-        for key in keys_of(&exchange.words) {
+    for exchange in &cx.run.details.exchanges {
+        for key in keys_of(&exchange.args) {
             if !keys.contains(&key) {
                 keys.push(key);
             }
         }
     }
-    if let Some(typed) = s.page.console.needle().filter(|_| types_a_key(s)) {
+    if let Some(typed) = cx.page.console.key_location().filter(|_| is_typing_key(cx)) {
         keys = vec![typed.key.concat()];
     }
-    let (x, y, width, height) = s.run.scene.frame.ruler;
+    let (x, y, width, height) = cx.run.scene.frame.ruler;
     // Keys in the same slot share a marker, to show that they are stored together.
     let mut marks: BTreeMap<u16, Vec<String>> = BTreeMap::new();
     for key in keys {
         marks.entry(key_slot(key.as_bytes()).get()).or_default().push(key);
     }
     // More markers would be unreadable.
-    if marks.len() > NEEDLES_MAX {
+    if marks.len() > MARKERS_MAX {
         return Html::default();
     }
-    let (sparse, size) = (s.page.staging.sparse, s.run.scene.frame.text);
-    let marks = in_rows(s, leaning(s, marks, width), width);
+    let (sparse, size) = (cx.page.staging.sparse, cx.run.scene.frame.font_size);
+    let marks = order_rows(cx, choose_label_sides(cx, marks, width), width);
     let needles = (0_u32..).zip(marks).map(|(row, (is_left, slot, keys))| {
         let at = x + on_ruler(u32::from(slot), width);
         let end = y + height + size * 1.2 + f64::from(row) * size;
@@ -253,7 +253,7 @@ fn needles(s: ViewContext<'_>) -> Html {
         };
         let (text, anchor) = if is_left { (at - 8.0, "end") } else { (at + 8.0, "start") };
         let number =
-            if sparse { slot.to_string() } else { t!(s.words, "slot", n = slot.to_string()) };
+            if sparse { slot.to_string() } else { t!(cx.messages, "slot", n = slot.to_string()) };
         let line = html! { <path class="key-marker" d={format!("M{at:.1} {}V{y}M{at:.1} {}V{end}", y - 9.0, y + height)} /> };
         let labels = html! {
             <g data-testid="needle" data-slot={slot.to_string()}>
@@ -270,16 +270,16 @@ fn needles(s: ViewContext<'_>) -> Html {
 }
 
 /// A key marker: whether its label is left of its line, its slot and its keys.
-type Mark = (bool, u16, Vec<String>);
+type KeyMarker = (bool, u16, Vec<String>);
 
 /// Orders markers from top to bottom, so that lines cross as few labels as possible.
-fn in_rows(s: ViewContext<'_>, mut marks: Vec<Mark>, width: f64) -> Vec<Mark> {
+fn order_rows(cx: ViewContext<'_>, mut marks: Vec<KeyMarker>, width: f64) -> Vec<KeyMarker> {
     marks.sort_by_key(|(is_left, slot, _)| {
         (*is_left, if *is_left { *slot } else { 16_384 - *slot })
     });
-    let covers = |(is_left, slot, keys): &Mark, other: &Mark| {
+    let covers = |(is_left, slot, keys): &KeyMarker, other: &KeyMarker| {
         let (at, line) = (on_ruler(u32::from(*slot), width), on_ruler(u32::from(other.1), width));
-        let wide = wide(s, keys);
+        let wide = label_width(cx, keys);
         if *is_left { (at - wide..at).contains(&line) } else { (at..at + wide).contains(&line) }
     };
     // A line passes through all rows above its label. Move a marker above a label that it crosses,
@@ -298,8 +298,8 @@ fn in_rows(s: ViewContext<'_>, mut marks: Vec<Mark>, width: f64) -> Vec<Mark> {
 }
 
 /// Estimates the width of a marker's label.
-fn wide(s: ViewContext<'_>, keys: &[String]) -> f64 {
-    let (sparse, size) = (s.page.staging.sparse, s.run.scene.frame.text);
+fn label_width(cx: ViewContext<'_>, keys: &[String]) -> f64 {
+    let (sparse, size) = (cx.page.staging.sparse, cx.run.scene.frame.font_size);
     let shown = if sparse { 1 } else { keys.len() };
     let letters = keys.iter().take(shown).map(|key| key.chars().count() + 2).sum::<usize>();
     let letters = letters + if sparse { 6 } else { 10 };
@@ -307,31 +307,35 @@ fn wide(s: ViewContext<'_>, keys: &[String]) -> f64 {
 }
 
 /// Chooses the side of its line on which each label goes.
-fn leaning(s: ViewContext<'_>, marks: BTreeMap<u16, Vec<String>>, width: f64) -> Vec<Mark> {
-    let sparse = s.page.staging.sparse;
-    let width_of = |keys: &[String]| wide(s, keys);
+fn choose_label_sides(
+    cx: ViewContext<'_>,
+    marks: BTreeMap<u16, Vec<String>>,
+    width: f64,
+) -> Vec<KeyMarker> {
+    let sparse = cx.page.staging.sparse;
+    let width_of = |keys: &[String]| label_width(cx, keys);
     // Prefer the side on which the owner's slot range has more room.
     let goes_left = |slot: u16, keys: &[String]| {
         let (wide, at) = (width_of(keys), on_ruler(u32::from(slot), width));
         if at < wide || at + wide > width {
             return at >= wide;
         }
-        let piece = s.run.scene.ruler.iter().find(|piece| (piece.from..=piece.to).contains(&slot));
+        let piece = cx.run.scene.ruler.iter().find(|piece| (piece.from..=piece.to).contains(&slot));
         let (from, to) = piece.map_or((0, 16_383), |piece| (piece.from, piece.to));
-        let alone = !s.page.staging.shows(&Layer::Owners) || sparse;
+        let alone = !cx.page.staging.shows(&Layer::Owners) || sparse;
         if !alone {
             return slot - from > to - slot;
         }
         // On a phone or projector, there is a node just below the middle of the ruler.
-        if sparse && !s.run.scene.nodes.is_empty() { slot < 8192 } else { slot > 8192 }
+        if sparse && !cx.run.scene.nodes.is_empty() { slot < 8192 } else { slot > 8192 }
     };
-    let mut marks: Vec<Mark> =
+    let mut marks: Vec<KeyMarker> =
         marks.into_iter().map(|(slot, keys)| (goes_left(slot, &keys), slot, keys)).collect();
     // Two labels that face each other would overlap. Flip the right one if there is room.
     for right in 1..marks.len() {
         let (slot, wide) = (marks[right].1, width_of(&marks[right].2));
         let at = on_ruler(u32::from(slot), width);
-        let overlaps = |(is_left, left, keys): &Mark| {
+        let overlaps = |(is_left, left, keys): &KeyMarker| {
             let left = on_ruler(u32::from(*left), width);
             !is_left && (left + width_of(keys) > at || at - wide < left)
         };

@@ -12,27 +12,27 @@ use crate::{
 };
 
 /// Width-to-height ratio of a sentinel's eye shape.
-const WIDE: f64 = 2.0;
+const EYE_ASPECT_RATIO: f64 = 2.0;
 
 /// Whether a node shows its shard letter. In the comparison, only cluster nodes do, and only if the
 /// letter fits.
-pub(super) fn is_lettered(s: ViewContext<'_>, n: &NodeGlyph) -> bool {
-    let scene = &s.run.scene;
-    let host = s.run.picture.hosts.get(usize::from(n.host.0));
-    let has_room = n.place.r > scene.frame.text * 1.5;
-    scene.watched.is_none() || (has_room && host.is_some_and(|host| host.runs.is_node()))
+pub(super) fn shows_shard_letter(cx: ViewContext<'_>, n: &NodeGlyph) -> bool {
+    let scene = &cx.run.scene;
+    let host = cx.run.picture.hosts.get(usize::from(n.host.0));
+    let has_room = n.position.r > scene.frame.font_size * 1.5;
+    scene.sentinel_side.is_none() || (has_room && host.is_some_and(|host| host.runs.is_node()))
 }
 
 /// Draws both headings, and the Sentinel side's keyspace as a ruler with a single range.
-pub(super) fn half(s: ViewContext<'_>, half: &SentinelSide) -> Html {
-    let (page, w) = (s.page, s.words);
-    let cluster = s.run.scene.frame.ruler;
+pub(super) fn sentinel_side(cx: ViewContext<'_>, half: &SentinelSide) -> Html {
+    let (page, w) = (cx.page, cx.messages);
+    let cluster = cx.run.scene.frame.ruler;
     let (x, y, width, height) = half.frame.ruler;
     let name = |(x, y, ..): (f64, f64, f64, f64), text: String| {
-        let y = y - half.frame.text * 0.5;
+        let y = y - half.frame.font_size * 0.5;
         html! { <text class="half-name" x={x.to_string()} y={y.to_string()}>{ text }</text> }
     };
-    let master = half.master.and_then(|master| s.run.scene.node(master));
+    let master = half.master.and_then(|master| cx.run.scene.node(master));
     let served = master.is_some_and(|master| master.up);
     let port = master.map_or_else(String::new, |master| master.port.to_string());
     let class = classes!(
@@ -43,9 +43,9 @@ pub(super) fn half(s: ViewContext<'_>, half: &SentinelSide) -> Html {
     html! {
         <>
         if page.staging.shows(&Layer::App) && page.staging.has_room(Highlight::App) {
-            <g class={classes!(page.staging.tone(Highlight::App))}>{ for half.programs.iter().filter_map(|app| question(s, half, *app)) }</g>
+            <g class={classes!(page.staging.dim_class(Highlight::App))}>{ for half.apps.iter().filter_map(|app| discovery_link(cx, half, *app)) }</g>
         }
-        <g class={classes!("ruler", page.staging.tone(Highlight::Ruler))}>
+        <g class={classes!("ruler", page.staging.dim_class(Highlight::Ruler))}>
             { name(half.frame.ruler, t!(w, "half-sentinel")) }
             { name(cluster, t!(w, "half-cluster")) }
             if page.staging.shows(&Layer::Owners) {
@@ -63,8 +63,8 @@ pub(super) fn half(s: ViewContext<'_>, half: &SentinelSide) -> Html {
 
 /// Draws a line from an application to the sentinel that it asks for the master's address: the
 /// first running one in its list.
-fn question(s: ViewContext<'_>, half: &SentinelSide, app: u16) -> Option<Html> {
-    let (world, scene) = (s.run.sim.world(), &s.run.scene);
+fn discovery_link(cx: ViewContext<'_>, half: &SentinelSide, app: u16) -> Option<Html> {
+    let (world, scene) = (cx.run.sim.world(), &cx.run.scene);
     let added_index = usize::from(app).checked_sub(world.plan().clients.len())?;
     let mut apps = world.journal().iter().filter_map(|entry| match &entry.action {
         Action::PlainApp(_, seeds) => Some(seeds.as_slice()),
@@ -72,26 +72,29 @@ fn question(s: ViewContext<'_>, half: &SentinelSide, app: u16) -> Option<Html> {
         _ => None,
     });
     let known = apps.nth(added_index)?.iter().filter_map(|host| scene.node(*host));
-    let sentinel = known.into_iter().find(|node| node.role == Role::Watcher && node.up)?;
-    let (_, x, _) = scene.programs.iter().find(|(of, ..)| *of == app)?;
-    let d = format!("M{x} {}L{:.1} {:.1}", half.frame.foot.0, sentinel.place.x, sentinel.place.y);
+    let sentinel = known.into_iter().find(|node| node.role == Role::Sentinel && node.up)?;
+    let (_, x, _) = scene.apps.iter().find(|(of, ..)| *of == app)?;
+    let d = format!(
+        "M{x} {}L{:.1} {:.1}",
+        half.frame.app_row.0, sentinel.position.x, sentinel.position.y
+    );
     Some(html! { <path class="wire asks" {d} /> })
 }
 
 /// Draws a sentinel as an empty eye, because it monitors and stores no data.
 pub(super) fn eye(n: &NodeGlyph) -> Html {
-    html! { <path class="body" d={lids(n.place.r)} /> }
+    html! { <path class="body" d={eye_path(n.position.r)} /> }
 }
 
 /// Draws a sentinel's eye-shaped highlight ring.
 pub(super) fn ring(n: &NodeGlyph) -> Html {
-    html! { <path class="ring" d={lids(n.place.r * 1.3)} /> }
+    html! { <path class="ring" d={eye_path(n.position.r * 1.3)} /> }
 }
 
 /// Returns the SVG path of an eye shape.
-fn lids(half_height: f64) -> String {
+fn eye_path(half_height: f64) -> String {
     // A quadratic curve peaks halfway to its control point.
-    let (half_width, control_y) = (half_height * WIDE, half_height * 2.0);
+    let (half_width, control_y) = (half_height * EYE_ASPECT_RATIO, half_height * 2.0);
     format!(
         "M-{half_width:.1} 0Q0 -{control_y:.1} {half_width:.1} 0Q0 {control_y:.1} -{half_width:.1} 0Z"
     )

@@ -10,16 +10,16 @@ use crate::{
 };
 
 /// Draws both machines with their processes and operating systems, if the lesson shows them.
-pub(super) fn machines(s: ViewContext<'_>, pair: &TwoMachines) -> Html {
+pub(super) fn machines(cx: ViewContext<'_>, pair: &TwoMachines) -> Html {
     html! {
-        if pair.has_machines && s.page.staging.shows(&Layer::Machines) {
-            { machine(s, &pair.from) }{ machine(s, &pair.to) }
+        if pair.has_machines && cx.page.staging.shows(&Layer::Machines) {
+            { machine(cx, &pair.from) }{ machine(cx, &pair.to) }
         }
     }
 }
 
-fn machine(s: ViewContext<'_>, machine: &Machine) -> Html {
-    let (scene, w) = (&s.run.scene, s.words);
+fn machine(cx: ViewContext<'_>, machine: &Machine) -> Html {
+    let (scene, w) = (&cx.run.scene, cx.messages);
     let Some(node) = scene.node(machine.host) else { return Html::default() };
     let port = node.port.to_string();
     // A power failure shows as a stopped process with a cut outbound link.
@@ -31,12 +31,13 @@ fn machine(s: ViewContext<'_>, machine: &Machine) -> Html {
     };
     let process = if node.up { t!(w, "process") } else { t!(w, "process-dead") };
     let system = t!(w, "operating-system");
-    let (size, sparse) = (scene.frame.text, s.page.staging.sparse);
+    let (size, sparse) = (scene.frame.font_size, cx.page.staging.sparse);
     let row = size * if sparse { 0.85 } else { 1.0 };
-    let ((x, y, width, height), (os_x, os_y, os_width, os_height)) = (machine.edge, machine.system);
+    let ((x, y, width, height), (os_x, os_y, os_width, os_height)) =
+        (machine.outline, machine.system);
     // On a small stage, put each word on its own line.
     let parts: Vec<&str> = if sparse { system.split(' ').collect() } else { vec![&system] };
-    let label_y = node.place.y - node.place.r - 10.0;
+    let label_y = node.position.y - node.position.r - 10.0;
     let first = label_y - row * f64::from(u32::try_from(parts.len() - 1).unwrap_or(0));
     let lines = (0_u32..).zip(parts).map(|(at, part)| {
         html! { <text class="small" x={(os_x + os_width / 2.0).to_string()} y={(first + row * f64::from(at)).to_string()} text-anchor="middle">{ part }</text> }
@@ -52,7 +53,7 @@ fn machine(s: ViewContext<'_>, machine: &Machine) -> Html {
             <text class="name" x={(x + width / 2.0).to_string()} y={(y - 10.0).to_string()} text-anchor="middle">{ name }</text>
             <rect class="system" x={x2} y={y2} width={w2} height={h2} rx="8" />
             { for lines }
-            <text class="small" x={node.place.x.to_string()} y={label_y.to_string()} text-anchor="middle">{ process }</text>
+            <text class="small" x={node.position.x.to_string()} y={label_y.to_string()} text-anchor="middle">{ process }</text>
         </g>
     }
 }

@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 use slotscope_tutorial::{
     Lang,
-    drill::{Folder, Opened, Recording, Source, Variant},
+    drill::{DecodedRecording, Folder, Recording, Source, Variant},
 };
 
 use super::DrillError;
@@ -22,7 +22,7 @@ pub struct DrillAddress {
 
 impl From<&Recording> for DrillAddress {
     fn from(recording: &Recording) -> Self {
-        Self { id: Some(drill_id(&recording.source)), run: Some(recording.packed()) }
+        Self { id: Some(drill_id(&recording.source)), run: Some(recording.encode()) }
     }
 }
 
@@ -33,29 +33,29 @@ pub fn new_run_fragment(source: Source, variant: Variant) -> String {
 }
 
 pub(super) fn fragment(recording: &Recording) -> String {
-    format!("#/drills/{}?run={}", drill_id(&recording.source), recording.packed())
+    format!("#/drills/{}?run={}", drill_id(&recording.source), recording.encode())
 }
 
 pub(super) fn drill_id(source: &Source) -> String {
     match source {
         Source::Folder(id) => Folder { id: id.clone(), files: Vec::new() }.number().into(),
-        Source::Own(_) => PASTED_OUTAGE_ID.into(),
+        Source::Pasted(_) => PASTED_OUTAGE_ID.into(),
     }
 }
 
 /// Returns the recording, and whether it is complete.
 pub(super) fn decode(run: &str, lang: Lang) -> Result<(Recording, bool), DrillError> {
-    match Recording::open(run) {
-        Opened::Whole(recording) => Ok((recording, true)),
-        Opened::Partial(recording) => Ok((recording, false)),
-        Opened::Later => Err(DrillError::NewerLink(lang)),
-        Opened::Damaged => Err(DrillError::DamagedLink(lang)),
+    match Recording::decode(run) {
+        DecodedRecording::Complete(recording) => Ok((recording, true)),
+        DecodedRecording::Partial(recording) => Ok((recording, false)),
+        DecodedRecording::NewerVersion => Err(DrillError::NewerLink(lang)),
+        DecodedRecording::Damaged => Err(DrillError::DamagedLink(lang)),
     }
 }
 
 /// A new run of the named drill, with its default cause and ports.
 pub(super) fn first_run(name: &str, lang: Lang) -> Result<Recording, DrillError> {
-    let folder = Folder::named(name).ok_or_else(|| DrillError::UnknownDrill(lang, name.into()))?;
+    let folder = Folder::find(name).ok_or_else(|| DrillError::UnknownDrill(lang, name.into()))?;
     Ok(new_run(Source::Folder(folder.id), Variant::default()))
 }
 

@@ -35,16 +35,16 @@ use super::{Files, Job, JobResult, WorkerState};
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
 pub enum DrillError {
     /// A later version wrote the link.
-    #[error("{}", Messages(*.0).say("page-link-later"))]
+    #[error("{}", Messages(*.0).text("page-link-later"))]
     NewerLink(Lang),
     /// The link cannot be decoded.
-    #[error("{}", Messages(*.0).say("page-link-damaged"))]
+    #[error("{}", Messages(*.0).text("page-link-damaged"))]
     DamagedLink(Lang),
     /// The link was cut off after this many steps.
     #[error("{}", Messages(*.0).count("page-link-partial", .1))]
     TruncatedLink(Lang, usize),
     /// No drill has this name.
-    #[error("{}", Messages(*.0).with("no-such-drill", &[("name", .1)]))]
+    #[error("{}", Messages(*.0).format("no-such-drill", &[("name", .1)]))]
     UnknownDrill(Lang, String),
     /// The drill or its cluster could not be set up, for this reason.
     #[error("{0}")]
@@ -70,6 +70,6 @@ impl Job for LineRequest {
     type Output = LineResult;
 
     fn run(self, state: &mut WorkerState, _: &mut dyn Files) -> JobResult<Self> {
-        Ok(state.lesson_shell.obey(self).map_err(DrillError::setup)?)
+        Ok(state.lesson_shell.execute(self).map_err(DrillError::setup)?)
     }
 }

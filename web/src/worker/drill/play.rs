@@ -175,7 +175,7 @@ impl PlayDrill {
             Action::Refresh | Action::ContinueDebrief => None,
         };
         let rejected =
-            step.and_then(|step| session.take(step).err()).map(DrillError::step_rejected);
+            step.and_then(|step| session.execute(step).err()).map(DrillError::step_rejected);
         let truncated =
             (!is_complete).then_some(DrillError::TruncatedLink(self.lang, steps_before));
         let shows_stage = is_stage_paid(session) && !view.is_stage_closed;
@@ -187,7 +187,7 @@ impl PlayDrill {
             focus: (self.action == Action::Command(Command::ShowTerminal)).then_some(Focus::Input),
             scene: shows_stage.then(|| session.scene()),
             progress: progress
-                .map(|saved| saved.with_unfinished(&incident.report.drill, &recording.packed())),
+                .map(|saved| saved.with_unfinished(&incident.report.drill, &recording.encode())),
             screen: Screen::Incident(Box::new(incident)),
         })
     }
@@ -199,7 +199,7 @@ impl PlayDrill {
     ) -> Result<DrillUpdate, DrillError> {
         let debrief = state.runs.debrief(recording, self.lang)?;
         if self.action == Action::ContinueDebrief {
-            debrief.go_on();
+            debrief.advance();
         }
         let screen = Debrief::new(debrief, &self.environment.base_url);
         let has_just_finished = !recording.is_done;

@@ -55,8 +55,8 @@ mod tests {
 
     #[test]
     fn the_best_verdict_and_unknown_rows_are_preserved() {
-        let saved =
-            SavedProgress("08 holds 2\nstreak 7\nopen 08 1AB\n").with_verdict("08", Verdict::Rings);
+        let saved = SavedProgress("08 holds 2\nstreak 7\nopen 08 1AB\n")
+            .with_verdict("08", Verdict::Unresolved);
         assert_eq!(saved, "streak 7\n08 holds 3\n");
         let saved = SavedProgress(&SavedProgress(&saved).with_unfinished("03", "1CD"))
             .with_verdict("08", Verdict::Quiet);

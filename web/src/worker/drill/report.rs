@@ -193,7 +193,7 @@ impl Job for ListDrills {
     type Output = Vec<DrillSummary>;
 
     fn run(self, _: &mut WorkerState, _: &mut dyn Files) -> Result<Self::Output, WorkerError> {
-        Ok(Folder::shelf()
+        Ok(Folder::built_in()
             .iter()
             .filter_map(|folder| DrillSummary::load(folder, self.lang))
             .collect())
@@ -207,7 +207,7 @@ impl Job for ReportRun {
         let recording = parse_run(&self.run, self.lang)?;
         if recording.is_done {
             let debrief = state.runs.debrief(&recording, self.lang)?;
-            debrief.finish_odds();
+            debrief.finish_gamble_check();
             Ok(RunReport::new(&debrief.session, Some(debrief)))
         } else {
             Ok(RunReport::new(state.runs.session(&recording, self.lang)?, None))
@@ -221,7 +221,7 @@ impl Job for PreviewLine {
     fn run(self, state: &mut WorkerState, _: &mut dyn Files) -> Result<LineOutput, WorkerError> {
         let recording = parse_run(&self.run, self.lang)?;
         let mut session = state.runs.session(&recording, self.lang)?.clone();
-        let entry = session.take(Step::Line(self.line)).map_err(DrillError::step_rejected)?;
+        let entry = session.execute(Step::Line(self.line)).map_err(DrillError::step_rejected)?;
         Ok(LineOutput::new(entry))
     }
 }
@@ -229,7 +229,7 @@ impl Job for PreviewLine {
 impl DrillSummary {
     pub(super) fn load(folder: &Folder, lang: Lang) -> Option<Self> {
         let Drill { source, script, story, .. } =
-            Drill::read(folder, &Variant::default(), lang).ok()?;
+            Drill::load(folder, &Variant::default(), lang).ok()?;
         let cause = |twist: Option<String>| {
             let variant = Variant { twist: twist.clone(), ..Variant::default() };
             Cause { twist, fragment: address::new_run_fragment(source.clone(), variant) }
@@ -241,7 +241,7 @@ impl DrillSummary {
             minutes: script.minutes,
             lessons: script.lessons,
             title: story.title,
-            from: story.from,
+            from: story.sender,
             alert: story.alert,
             causes: twists.map(cause).collect(),
         })
@@ -252,8 +252,8 @@ impl RunReport {
     pub(super) fn new(session: &DrillSession, debrief: Option<&Debrief>) -> Self {
         let drill = session.drill();
         let (impact, writes) = match debrief {
-            Some(debrief) => (debrief.own.findings.impact, &debrief.own.strip),
-            None => (session.impact(), &session.strip()),
+            Some(debrief) => (debrief.outcome.findings.impact, &debrief.outcome.timeline),
+            None => (session.impact(), &session.timeline()),
         };
         let last_line = session.entries().iter().rfind(|entry| matches!(entry.step, Step::Line(_)));
         Self {
@@ -262,17 +262,17 @@ impl RunReport {
             seed: drill.variant.seed,
             fragment: address::fragment(&session.recording(debrief.is_some())),
             debrief_fragment: address::fragment(&session.recording(true)),
-            alert_at_ms: drill.script.open.as_millis(),
+            alert_at_ms: drill.script.alert_at.as_millis(),
             now_ms: session.now().as_millis(),
             prompt: session.prompt().to_string(),
             ports: drill.script.ports(),
             errors: impact.errors,
             lost: impact.lost,
-            impact: impact.say(drill.words),
+            impact: impact.describe(drill.messages),
             timeline: Timeline::new(writes, session),
             last_line: last_line.map(LineOutput::new),
             story: Story::new(drill),
-            good_steps: drill.good.clone(),
+            good_steps: drill.solution.clone(),
             outcome: debrief.map(Outcome::new),
         }
     }
@@ -280,14 +280,21 @@ impl RunReport {
 
 impl Outcome {
     pub(super) fn new(debrief: &Debrief) -> Self {
-        let judgement = &debrief.own.judgement;
+        let judgement = &debrief.outcome.judgement;
         Self {
             verdict: judgement.verdict(),
             headline: debrief.headline(),
             is_gamble: debrief.is_gamble(),
-            reasons: [judgement.sentences(debrief.session.drill().words), debrief.odds()].concat(),
-            numbers: debrief.numbers(),
-            good_timeline: Timeline::new(&debrief.good.strip, &debrief.good_session),
+            reasons: [
+                judgement.sentences(debrief.session.drill().messages),
+                debrief.gamble_remarks(),
+            ]
+            .concat(),
+            numbers: debrief.impact_rows(),
+            good_timeline: Timeline::new(
+                &debrief.solution_outcome.timeline,
+                &debrief.solution_session,
+            ),
         }
     }
 }
@@ -297,7 +304,7 @@ impl Timeline {
         let mark = |entry: &Entry| Mark {
             at_ms: entry.at.as_millis(),
             step: entry.step.clone(),
-            is_change: entry.is_deed,
+            is_change: entry.is_change,
         };
         Self {
             ok: writes.seconds.iter().map(|second| second.ok).collect(),
@@ -314,8 +321,8 @@ impl LineOutput {
             at_ms: entry.at.as_millis(),
             prompt: entry.prompt.to_string(),
             line: typed_line(&entry.step).unwrap_or_default().into(),
-            output: entry.said.clone(),
-            is_change: entry.is_deed,
+            output: entry.output.clone(),
+            is_change: entry.is_change,
         }
     }
 }
@@ -325,7 +332,7 @@ impl Story {
         let story = drill.story.clone();
         Self {
             title: story.title,
-            from: story.from,
+            from: story.sender,
             alert: story.alert,
             context: story.context,
             hints: story.hints,
@@ -333,7 +340,7 @@ impl Story {
             repair: story.repair,
             notes: story.notes,
             procedures: (story.procedures.iter())
-                .map(|procedure| procedure.how_to_read(drill.words))
+                .map(|procedure| procedure.reference(drill.messages))
                 .collect(),
         }
     }

@@ -26,15 +26,16 @@ impl RunCache {
             match self.session.take().filter(|session| is_same_drill(session, recording, lang)) {
                 Some(session) => session,
                 None => {
-                    let drill = Drill::of_recording(recording, lang).map_err(DrillError::setup)?;
-                    DrillSession::begin(Rc::new(drill)).map_err(DrillError::setup)?
+                    let drill =
+                        Drill::from_recording(recording, lang).map_err(DrillError::setup)?;
+                    DrillSession::start(Rc::new(drill)).map_err(DrillError::setup)?
                 }
             };
         match recording.steps.strip_prefix(session.recording(false).steps.as_slice()) {
             Some(rest) => {
-                drop(rest.iter().try_for_each(|step| session.take(step.clone()).map(drop)));
+                drop(rest.iter().try_for_each(|step| session.execute(step.clone()).map(drop)));
             }
-            None => session = session.with(&recording.steps),
+            None => session = session.replay(&recording.steps),
         }
         Ok(self.session.insert(session))
     }
@@ -53,13 +54,13 @@ impl RunCache {
         };
         let debrief = match self.debrief.take().filter(is_same) {
             Some(debrief) => debrief,
-            None => Debrief::of(self.session(recording, lang)?.clone()),
+            None => Debrief::new(self.session(recording, lang)?.clone()),
         };
         Ok(self.debrief.insert(debrief))
     }
 }
 
 fn is_same_drill(session: &DrillSession, recording: &Recording, lang: Lang) -> bool {
-    let Drill { source, variant, words, .. } = session.drill();
+    let Drill { source, variant, messages: words, .. } = session.drill();
     (source, variant, words.0) == (&recording.source, &recording.variant, lang)
 }

@@ -195,8 +195,9 @@ fn run(ctx: &mut Ctx<'_>, call: &mut Call<'_>, ops: &[Op]) {
     for op in ops {
         let found = ctx.state.store.live_entry(call.slot_of(key), key, call.expiry_clock(ctx));
         let mut buf = itoa::Buffer::new();
-        let bytes =
-            found.and_then(|entry| Str::from_value(entry.value())).map(|text| text.view(&mut buf));
+        let bytes = found
+            .and_then(|entry| Str::from_value(entry.value()))
+            .map(|text| text.as_bytes(&mut buf));
         let old = op.int_type.load(bytes.unwrap_or_default(), op.offset);
         let (new, returns_old) = match op.kind {
             OpKind::Get => (Some(old), true),

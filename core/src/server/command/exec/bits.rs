@@ -88,7 +88,7 @@ pub(in crate::server::command) fn setbit(ctx: &mut Ctx<'_>, call: &mut Call<'_>)
     };
     let key = call.arg(1);
     let Ok(found) = peek_as::<Str>(ctx, call, key) else { return };
-    let old = found.is_some_and(|text| bit(text.view(&mut itoa::Buffer::new()), at));
+    let old = found.is_some_and(|text| bit(text.as_bytes(&mut itoa::Buffer::new()), at));
     let before = ctx.state.store.dirty();
     if grow_to_bit(ctx, call, key, at) || old != on {
         edit(ctx, call, key, |bytes| {
@@ -112,7 +112,7 @@ pub(in crate::server::command) fn getbit(ctx: &mut Ctx<'_>, call: &mut Call<'_>)
     let Some(at) = parse_offset(ctx, call, 2, 0) else { return };
     let key = call.arg(1);
     let Ok(found) = read_as::<Str>(ctx, call, key) else { return };
-    let on = found.is_some_and(|text| bit(text.view(&mut itoa::Buffer::new()), at));
+    let on = found.is_some_and(|text| bit(text.as_bytes(&mut itoa::Buffer::new()), at));
     call.reply.integer(i64::from(on));
 }
 
@@ -174,7 +174,7 @@ pub(in crate::server::command) fn bitcount(ctx: &mut Ctx<'_>, call: &mut Call<'_
         return call.syntax_error();
     }
     let mut buf = itoa::Buffer::new();
-    let bytes = text.view(&mut buf);
+    let bytes = text.as_bytes(&mut buf);
     let Some(range) = parse_range(call, 2, bytes.len(), ReversedRange::Empty) else { return };
     call.reply.integer(to_i64(count_ones(bytes, range)));
 }
@@ -203,7 +203,7 @@ pub(in crate::server::command) fn bitpos(ctx: &mut Ctx<'_>, call: &mut Call<'_>)
         return call.syntax_error();
     }
     let mut buf = itoa::Buffer::new();
-    let bytes = text.view(&mut buf);
+    let bytes = text.as_bytes(&mut buf);
     let Some(range) = parse_range(call, 3, bytes.len(), ReversedRange::Clamp) else { return };
     let is_empty = range.is_empty();
     let end_given = call.args.len() > 4;
@@ -247,7 +247,9 @@ pub(in crate::server::command) fn bitop(ctx: &mut Ctx<'_>, call: &mut Call<'_>) 
     for key in call.args.iter().skip(3) {
         let Ok(value) = read_cloned::<Str>(ctx, call, key) else { return };
         let text = value.as_ref().and_then(Str::from_value);
-        texts.push(text.map_or_else(Vec::new, |text| text.view(&mut itoa::Buffer::new()).to_vec()));
+        texts.push(
+            text.map_or_else(Vec::new, |text| text.as_bytes(&mut itoa::Buffer::new()).to_vec()),
+        );
     }
     let len = texts.iter().map(Vec::len).max().unwrap_or(0);
     texts.iter_mut().for_each(|text| text.resize(len, 0));

@@ -335,7 +335,7 @@ pub(in crate::server::command) fn unblock(
 }
 
 /// Unblocks the clients that have timed out.
-pub(crate) fn end_waits(ctx: &mut Ctx<'_>) {
+pub(crate) fn expire_blocked_clients(ctx: &mut Ctx<'_>) {
     let now = ctx.now.mono;
     if ctx.state.blocked.deadline() > now {
         return;
@@ -353,7 +353,7 @@ pub(crate) fn end_waits(ctx: &mut Ctx<'_>) {
 }
 
 /// Sends a redirection or error to clients blocked on keys that this node no longer serves.
-pub(crate) fn send_away(ctx: &mut Ctx<'_>, cluster: &ClusterState) {
+pub(crate) fn redirect_blocked_clients(ctx: &mut Ctx<'_>, cluster: &ClusterState) {
     if ctx.state.blocked.is_empty() || !ctx.state.config.cluster_enabled {
         return;
     }

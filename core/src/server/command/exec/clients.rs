@@ -124,7 +124,7 @@ fn describe(ctx: &Ctx<'_>, call: &Call<'_>, client: ClientId, text: &mut String)
         None => (-1, 0),
     };
     let (direct, listed) =
-        (session.waiting.min(REPLY_BLOCK), session.waiting.saturating_sub(REPLY_BLOCK));
+        (session.output_bytes.min(REPLY_BLOCK), session.output_bytes.saturating_sub(REPLY_BLOCK));
     let total =
         CLIENT_BYTES + query_capacity as u64 + argv_bytes as u64 + queued_bytes as u64 + listed;
     let _ = writeln!(
@@ -144,7 +144,7 @@ fn describe(ctx: &Ctx<'_>, call: &Call<'_>, client: ClientId, text: &mut String)
         flags = flags(ctx, client, session),
         free = query_capacity.saturating_sub(query),
         blocks = listed.div_ceil(REPLY_BLOCK),
-        events = if session.waiting > 0 { "rw" } else { "r" },
+        events = if session.output_bytes > 0 { "rw" } else { "r" },
         redirect = ctx.state.tracking.clients.get(&client).map_or(-1, tracking::redirect),
         resp = match session.protocol {
             Protocol::Resp2 => 2,
@@ -172,7 +172,7 @@ fn flags(ctx: &Ctx<'_>, client: ClientId, session: &Session) -> String {
     let tracked = ctx.state.tracking.clients.get(&client);
     let known = [
         (session.is_replica, 'S'),
-        (ctx.state.record.monitors.contains(&client), 'O'),
+        (ctx.state.command_stats.monitors.contains(&client), 'O'),
         (session.subscribed, 'P'),
         (session.multi.is_some(), 'x'),
         (is_blocked(ctx, client), 'b'),

@@ -57,7 +57,7 @@ pub(in crate::server::command) fn set(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
     match ctx.state.config.set_all_for(is_local, &pairs) {
         Ok(()) => {
             let announced = pairs.iter().any(|(name, _)| *name == "cluster-announce-ip");
-            ctx.state.follow_config();
+            ctx.state.apply_config();
             announce::config_changed(call.cluster, &ctx.state.config, announced);
             ctx.out.set_level(ctx.state.config.loglevel);
             ctx.out.push(Effect::Notice(Notice::ConfigChanged));
@@ -71,7 +71,7 @@ pub(in crate::server::command) fn set(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
 /// `CONFIG RESETSTAT`
 pub(in crate::server::command) fn resetstat(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
     ctx.state.stats = Stats::default();
-    ctx.state.record.reset();
+    ctx.state.command_stats.reset();
     call.reply.ok();
 }
 

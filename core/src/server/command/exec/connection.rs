@@ -9,7 +9,7 @@ use crate::server::{
     resp::{Protocol, parse_i64},
     rules::watch,
     session::{ReplyMode, Session},
-    store::database,
+    store::parse_db_index,
 };
 
 const NO_CLUSTER: &str = "ERR This instance has cluster support disabled";
@@ -48,7 +48,7 @@ pub(in crate::server::command) fn select(ctx: &mut Ctx<'_>, call: &mut Call<'_>)
     if ctx.state.config.cluster_enabled && number != 0 {
         return call.reply.error("ERR SELECT is not allowed in cluster mode");
     }
-    let Some(number) = database(&ctx.state.config, call.arg(1)) else {
+    let Some(number) = parse_db_index(&ctx.state.config, call.arg(1)) else {
         return call.reply.error("ERR DB index is out of range");
     };
     ctx.state.store.select(number);
@@ -216,7 +216,7 @@ pub(in crate::server::command) fn reset(ctx: &mut Ctx<'_>, call: &mut Call<'_>) 
     if let Some(client) = call.client {
         watch::unwatch(ctx, client);
         ctx.state.pubsub.remove_client(client);
-        ctx.state.record.monitors.remove(&client);
+        ctx.state.command_stats.monitors.remove(&client);
         ctx.state.tracking.disable(client);
     }
     if let Some(session) = session(ctx, call) {

@@ -13,7 +13,7 @@ use crate::{
         resp::parse_i64,
         rules::{notify, watch},
         session::KeyState,
-        store::{Entry, database},
+        store::{Entry, parse_db_index},
     },
     slot::key_slot,
 };
@@ -32,7 +32,7 @@ pub(in crate::server::command) fn copy(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
         } else if is_keyword(call.arg(at), "DB") && at + 1 < call.args.len() {
             at += 1;
             let Some(number) = super::integer_arg(call, at) else { return };
-            to = match database(&ctx.state.config, call.arg(at)) {
+            to = match parse_db_index(&ctx.state.config, call.arg(at)) {
                 Some(number) => number,
                 None if ctx.state.config.cluster_enabled && number > 0 => {
                     return call
@@ -65,7 +65,7 @@ pub(in crate::server::command) fn move_to(ctx: &mut Ctx<'_>, call: &mut Call<'_>
     if super::integer_arg(call, 2).is_none() {
         return;
     }
-    let Some(to) = database(&ctx.state.config, call.arg(2)) else {
+    let Some(to) = parse_db_index(&ctx.state.config, call.arg(2)) else {
         return call.reply.error(DB_OUT_OF_RANGE);
     };
     if to == ctx.state.store.selected_index() {
@@ -122,7 +122,7 @@ pub(in crate::server::command) fn swapdb(ctx: &mut Ctx<'_>, call: &mut Call<'_>)
         return call.reply.error("ERR invalid second DB index");
     }
     let config = &ctx.state.config;
-    let (Some(a), Some(b)) = (database(config, first), database(config, second)) else {
+    let (Some(a), Some(b)) = (parse_db_index(config, first), parse_db_index(config, second)) else {
         return call.reply.error(DB_OUT_OF_RANGE);
     };
     if a != b {

@@ -98,7 +98,7 @@ fn populate(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
         }
     }
     // No notifications for these keys, not even that they are new.
-    ctx.state.store.take_fresh();
+    ctx.state.store.take_new_keys();
     call.reply.ok();
 }
 
@@ -164,10 +164,10 @@ pub(super) fn inspect(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
         2.. if is_keyword(arg, "DIGEST-VALUE") => digest_values(ctx, call),
         3.. if is_keyword(arg, "OBJECT") => object(ctx, call),
         3 if is_keyword(arg, "DROP-CLUSTER-PACKET-FILTER") => {
-            cluster::drop_packet_filter(ctx, call)
+            cluster::drop_packet_filter(ctx, call);
         }
         5 if is_keyword(arg, "CLUSTERLINK") && is_keyword(call.arg(2), "KILL") => {
-            cluster::kill_links(ctx, call)
+            cluster::kill_links(ctx, call);
         }
         3 if ["LISTPACK", "ZIPLIST", "QUICKLIST"].iter().any(|known| is_keyword(arg, known)) => {
             let key = call.arg(2);

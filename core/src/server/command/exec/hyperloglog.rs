@@ -97,7 +97,7 @@ fn cached_count(
 ) -> Result<Option<i64>, ErrorReplied> {
     let Some(text) = read_as::<Str>(ctx, call, key)? else { return Ok(None) };
     let mut buf = itoa::Buffer::new();
-    let bytes = text.view(&mut buf);
+    let bytes = text.as_bytes(&mut buf);
     let number = bytes.get(8..HEADER_LEN).filter(|_| is_hll(bytes));
     let number = number.and_then(|number| number.try_into().ok()).map(i64::from_le_bytes);
     Ok(number.filter(|n| *n >= 0))
@@ -108,7 +108,7 @@ fn cache_count(ctx: &mut Ctx<'_>, call: &mut Call<'_>, key: &[u8], n: u64) {
     let slot = call.slot_of(key);
     let is_stale = ctx.state.store.entry(slot, key).is_some_and(|entry| {
         Str::from_value(entry.value()).is_some_and(|text| {
-            text.view(&mut itoa::Buffer::new())
+            text.as_bytes(&mut itoa::Buffer::new())
                 .get(HEADER_LEN - 1)
                 .is_some_and(|byte| byte & STALE != 0)
         })
@@ -183,7 +183,7 @@ fn add_dense(ctx: &mut Ctx<'_>, call: &Call<'_>, key: &[u8]) -> Option<bool> {
     let entry = ctx.state.store.entry(slot, key)?;
     let text = Str::from_value(entry.value())?;
     let mut buf = itoa::Buffer::new();
-    let bytes = text.view(&mut buf);
+    let bytes = text.as_bytes(&mut buf);
     if !is_hll(bytes) || bytes[4] != 0 {
         return None;
     }
@@ -236,7 +236,7 @@ fn load(
     };
     let Some(text) = found else { return Ok(None) };
     let mut buf = itoa::Buffer::new();
-    let bytes = text.view(&mut buf);
+    let bytes = text.as_bytes(&mut buf);
     let (sketch, error) =
         if is_hll(bytes) { (Sketch::decode(bytes), CORRUPTED) } else { (None, NOT_HLL) };
     if sketch.is_none() {

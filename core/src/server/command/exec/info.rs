@@ -132,7 +132,7 @@ fn server(ctx: &Ctx<'_>, cluster: &ClusterState, text: &mut Lines) {
     text.put("multiplexing_api", "epoll");
     text.put("atomicvar_api", "c11-builtin");
     text.put("gcc_version", "0.0.0");
-    text.put("process_id", state.debug.process);
+    text.put("process_id", state.debug.pid);
     text.put("process_supervised", "no");
     text.put("run_id", cluster.my_id());
     text.put("tcp_port", config.port);
@@ -210,7 +210,7 @@ fn memory(ctx: &Ctx<'_>, _: &ClusterState, text: &mut Lines) {
     text.put("mem_fragmentation_ratio", "1.00");
     text.zeros("mem_fragmentation_bytes mem_not_counted_for_evict");
     let replicas = ctx.state.sessions.values().filter(|session| session.is_replica);
-    let queued: u64 = replicas.map(|session| session.waiting).sum();
+    let queued: u64 = replicas.map(|session| session.output_bytes).sum();
     let backlog = ctx.state.repl.backlog.as_ref().map_or(0, Backlog::len);
     text.put("mem_clients_slaves", queued);
     text.put("mem_replication_backlog", backlog);
@@ -365,7 +365,7 @@ fn stats(ctx: &Ctx<'_>, _: &ClusterState, text: &mut Lines) {
         prefixes.map(|options| options.prefixes.len().max(1)).sum::<usize>(),
     );
     text.put("unexpected_error_replies", stats.unexpected_errors);
-    text.put("total_error_replies", ctx.state.record.errors_total);
+    text.put("total_error_replies", ctx.state.command_stats.errors_total);
     text.zeros(
         "dump_payload_sanitizations total_reads_processed total_writes_processed \
          io_threaded_reads_processed io_threaded_writes_processed reply_buffer_shrinks \
@@ -375,7 +375,7 @@ fn stats(ctx: &Ctx<'_>, _: &ClusterState, text: &mut Lines) {
 
 fn commandstats(ctx: &Ctx<'_>, _: &ClusterState, text: &mut Lines) {
     text.heading("Commandstats");
-    for ((container, name), counts) in &ctx.state.record.commands {
+    for ((container, name), counts) in &ctx.state.command_stats.commands {
         let (calls, us) = (counts.calls, counts.us);
         let hundredths = (us * 100).checked_div(calls).unwrap_or(0);
         text.put(
@@ -393,7 +393,7 @@ fn commandstats(ctx: &Ctx<'_>, _: &ClusterState, text: &mut Lines) {
 
 fn errorstats(ctx: &Ctx<'_>, _: &ClusterState, text: &mut Lines) {
     text.heading("Errorstats");
-    for (code, count) in &ctx.state.record.errors {
+    for (code, count) in &ctx.state.command_stats.errors {
         text.put(&alloc::format!("errorstat_{code}"), format_args!("count={count}"));
     }
 }
@@ -404,7 +404,7 @@ fn latencystats(ctx: &Ctx<'_>, _: &ClusterState, text: &mut Lines) {
         return;
     }
     let wanted = &ctx.state.config.latency_percentiles;
-    for ((container, name), counts) in &ctx.state.record.commands {
+    for ((container, name), counts) in &ctx.state.command_stats.commands {
         if counts.histogram.is_empty() {
             continue;
         }

@@ -113,7 +113,7 @@ fn key_spec(spec: &KeySpec, reply: &mut ReplyBuf) {
     reply.bulk(b"find_keys");
     match (spec.begin, spec.find) {
         (BeginSearch::Unknown | BeginSearch::SortStore, _) => {
-            write_search_header(reply, "unknown", 0)
+            write_search_header(reply, "unknown", 0);
         }
         (_, FindKeys::Range { last, step }) => {
             write_search_header(reply, "range", 3);

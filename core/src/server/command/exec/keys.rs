@@ -105,7 +105,7 @@ pub(in crate::server::command) fn flush(ctx: &mut Ctx<'_>, call: &mut Call<'_>) 
     if !is_valid {
         return call.syntax_error();
     }
-    ctx.state.jobs.was_flushed = !ctx.state.jobs.open.is_empty();
+    ctx.state.jobs.was_flushed = !ctx.state.jobs.active.is_empty();
     if call.command.name == "flushall" {
         ctx.state.store.clear_all();
         persistence::on_flush(ctx);
@@ -145,7 +145,7 @@ pub(in crate::server::command) fn randomkey(ctx: &mut Ctx<'_>, call: &mut Call<'
     for _ in 0..DRAWS_MAX {
         let Some((slot, key)) = ctx.state.store.random(&mut ctx.state.rng) else { break };
         let key = Key::clone(key);
-        if ctx.state.jobs.hides(slot) {
+        if ctx.state.jobs.is_importing(slot) {
             continue;
         }
         if !ctx.state.store.is_expired(slot, &key, now) {

@@ -55,7 +55,8 @@ pub(in crate::server::command) fn lcs(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
     for key in [call.arg(1), call.arg(2)] {
         let found = lookup_read(ctx, call, key);
         let text = found.map(|entry| {
-            Str::from_value(entry.value()).map(|text| text.view(&mut itoa::Buffer::new()).to_vec())
+            Str::from_value(entry.value())
+                .map(|text| text.as_bytes(&mut itoa::Buffer::new()).to_vec())
         });
         match text {
             None => texts.push(Vec::new()),

@@ -54,7 +54,7 @@ pub(in crate::server::command) fn stats(ctx: &mut Ctx<'_>, call: &mut Call<'_>) 
         .sessions
         .values()
         .filter(|session| session.is_replica)
-        .map(|session| session.waiting)
+        .map(|session| session.output_bytes)
         .sum();
     let clients = used - data - info::USED_AT_START;
     let numbers = [

@@ -11,7 +11,7 @@ use crate::server::{
 
 /// `MONITOR`
 pub(in crate::server::command) fn monitor(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
-    let is_new = call.client.is_some_and(|client| ctx.state.record.monitors.insert(client));
+    let is_new = call.client.is_some_and(|client| ctx.state.command_stats.monitors.insert(client));
     // A second MONITOR gets no reply, as in Redis.
     if is_new {
         call.reply.ok();
@@ -20,7 +20,7 @@ pub(in crate::server::command) fn monitor(ctx: &mut Ctx<'_>, call: &mut Call<'_>
 
 /// `SLOWLOG GET [count]`, the latest first.
 pub(in crate::server::command) fn slowlog_get(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
-    let slow = &ctx.state.record.slowlog;
+    let slow = &ctx.state.command_stats.slowlog;
     let count = match *call.args {
         [_, _] => 10,
         [_, _, count] => match parse_i64(count) {
@@ -49,12 +49,12 @@ pub(in crate::server::command) fn slowlog_get(ctx: &mut Ctx<'_>, call: &mut Call
 
 /// `SLOWLOG LEN`
 pub(in crate::server::command) fn slowlog_len(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
-    call.reply.integer(to_i64(ctx.state.record.slowlog.len()));
+    call.reply.integer(to_i64(ctx.state.command_stats.slowlog.len()));
 }
 
 /// `SLOWLOG RESET`
 pub(in crate::server::command) fn slowlog_reset(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
-    ctx.state.record.slowlog.clear();
+    ctx.state.command_stats.slowlog.clear();
     call.reply.ok();
 }
 
@@ -65,8 +65,8 @@ fn signed(n: u64) -> i64 {
 /// `LATENCY LATEST`: for each event its name, the time of the last sample, and the last and highest
 /// latency in milliseconds.
 pub(in crate::server::command) fn latest(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
-    call.reply.array(ctx.state.record.spikes.len());
-    for (name, spikes) in &ctx.state.record.spikes {
+    call.reply.array(ctx.state.command_stats.spikes.len());
+    for (name, spikes) in &ctx.state.command_stats.spikes {
         let (second, ms) = spikes.samples.back().copied().unwrap_or_default();
         call.reply.array(4);
         call.reply.bulk(name.as_bytes());
@@ -79,7 +79,7 @@ pub(in crate::server::command) fn latest(ctx: &mut Ctx<'_>, call: &mut Call<'_>)
 /// `LATENCY HISTORY event`
 pub(in crate::server::command) fn history(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
     let kind = core::str::from_utf8(call.arg(2)).unwrap_or_default();
-    let samples = ctx.state.record.spikes.get(kind).map(|spikes| &spikes.samples);
+    let samples = ctx.state.command_stats.spikes.get(kind).map(|spikes| &spikes.samples);
     call.reply.array(samples.map_or(0, alloc::collections::VecDeque::len));
     for (second, ms) in samples.into_iter().flatten() {
         call.reply.array(2);
@@ -90,7 +90,7 @@ pub(in crate::server::command) fn history(ctx: &mut Ctx<'_>, call: &mut Call<'_>
 
 /// `LATENCY RESET [event...]`
 pub(in crate::server::command) fn reset(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
-    let spikes = &mut ctx.state.record.spikes;
+    let spikes = &mut ctx.state.command_stats.spikes;
     let before = spikes.len();
     let named = call.args.get(2..).unwrap_or_default();
     spikes.retain(|kind, _| !named.is_empty() && !named.iter().any(|arg| is_keyword(arg, kind)));
@@ -101,7 +101,7 @@ pub(in crate::server::command) fn reset(ctx: &mut Ctx<'_>, call: &mut Call<'_>) 
 pub(in crate::server::command) fn graph(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
     let name = call.arg(2);
     let kind = core::str::from_utf8(name).unwrap_or_default();
-    let Some(spikes) = ctx.state.record.spikes.get(kind) else {
+    let Some(spikes) = ctx.state.command_stats.spikes.get(kind) else {
         return call
             .reply
             .error_fmt(format_args!("ERR No samples available for event '{}'", LossyUtf8(name)));
@@ -129,10 +129,10 @@ pub(in crate::server::command) fn doctor(ctx: &mut Ctx<'_>, call: &mut Call<'_>)
              order to enable it. If we weren't in a deep space mission I'd suggest to take a look \
              at https://redis.io/topics/latency-monitor.",
         );
-    } else if ctx.state.record.spikes.is_empty() {
+    } else if ctx.state.command_stats.spikes.is_empty() {
         text.push_str("Dave, no latency spike was observed during the lifetime of this instance.");
     }
-    for (name, spikes) in &ctx.state.record.spikes {
+    for (name, spikes) in &ctx.state.command_stats.spikes {
         let (count, longest) = (spikes.samples.len(), spikes.longest_ms);
         text.push_str(&format!(
             "{name}: {count} latency spikes, worst all time event {longest}ms.\n"
@@ -154,7 +154,7 @@ pub(in crate::server::command) fn histogram(ctx: &mut Ctx<'_>, call: &mut Call<'
     };
     let found: Vec<_> = ctx
         .state
-        .record
+        .command_stats
         .commands
         .iter()
         .map(|((container, name), counts)| ([*container, *name].concat(), counts))

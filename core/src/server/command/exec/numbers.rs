@@ -63,7 +63,7 @@ pub(in crate::server::command) fn incrbyfloat(ctx: &mut Ctx<'_>, call: &mut Call
     let old = match peek_as::<Str>(ctx, call, key) {
         Err(_) => return,
         Ok(None) => &b"0"[..],
-        Ok(Some(text)) => text.view(&mut buf),
+        Ok(Some(text)) => text.as_bytes(&mut buf),
     };
     let new = match decimal::add(old, call.arg(2)) {
         Ok(new) => new,

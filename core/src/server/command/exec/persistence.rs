@@ -112,7 +112,7 @@ fn reload(ctx: &mut Ctx<'_>, call: &mut Call<'_>, effect: Effect) {
         return call.reply.error(LOADING);
     }
     // Buffered writes must reach the AOF before it is read.
-    persistence::feed(ctx);
+    persistence::flush_aof(ctx);
     ctx.out.push(effect);
     call.outcome = Outcome::Blocked;
 }

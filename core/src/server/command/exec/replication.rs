@@ -209,7 +209,7 @@ pub(crate) fn replicaof(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
         return;
     }
     ctx.state.config.replicaof = Some((name.into_owned(), port));
-    replication::follow(ctx, master.clone());
+    replication::set_master(ctx, master.clone());
     let line = || alloc::format!("REPLICAOF {master} enabled (user request)");
     ctx.out.log(Level::Notice, line);
     call.reply.ok();

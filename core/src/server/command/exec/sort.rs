@@ -193,7 +193,7 @@ fn look_up(ctx: &mut Ctx<'_>, call: &Call<'_>, pattern: &[u8], item: &[u8]) -> O
     let value = ctx.state.store.get(slot, &key, call.expiry_clock(ctx))?;
     match field {
         Some(field) => Hash::from_value(value)?.get(field).map(<[u8]>::to_vec),
-        None => Str::from_value(value).map(|text| text.view(&mut itoa::Buffer::new()).to_vec()),
+        None => Str::from_value(value).map(|text| text.as_bytes(&mut itoa::Buffer::new()).to_vec()),
     }
 }
 

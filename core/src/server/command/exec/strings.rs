@@ -28,7 +28,7 @@ pub(in crate::server::command) fn get(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
 
 fn write(call: &mut Call<'_>, found: Option<&Str>) {
     match found {
-        Some(text) => call.reply.bulk(text.view(&mut itoa::Buffer::new())),
+        Some(text) => call.reply.bulk(text.as_bytes(&mut itoa::Buffer::new())),
         None => call.reply.null(),
     }
 }
@@ -432,7 +432,7 @@ pub(in crate::server::command) fn getrange(ctx: &mut Ctx<'_>, call: &mut Call<'_
     match read_as::<Str>(ctx, call, key) {
         Ok(Some(text)) => {
             let mut buf = itoa::Buffer::new();
-            call.reply.bulk(substring(text.view(&mut buf), start, end));
+            call.reply.bulk(substring(text.as_bytes(&mut buf), start, end));
         }
         Ok(None) => call.reply.bulk(b""),
         Err(_) => {}

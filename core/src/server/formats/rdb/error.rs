@@ -56,7 +56,7 @@ pub enum RdbError {
 
 impl RdbError {
     /// Validates a database index against `count`.
-    pub(crate) fn database(number: u64, count: u32) -> Result<u32, Self> {
+    pub(crate) fn check_database(number: u64, count: u32) -> Result<u32, Self> {
         let index = u32::try_from(number).ok().filter(|index| *index < count);
         index.ok_or(Self::Database(number))
     }

@@ -51,7 +51,7 @@ fn is_change(command: &[&[u8]]) -> bool {
 }
 
 /// Passes the AOF buffer to the driver at the end of a turn.
-pub(crate) fn feed(ctx: &mut Ctx<'_>) {
+pub(crate) fn flush_aof(ctx: &mut Ctx<'_>) {
     let aof = &mut ctx.state.persist.aof;
     if !aof.buffer.is_empty() {
         let bytes = core::mem::take(&mut aof.buffer);
@@ -92,7 +92,7 @@ fn enable(ctx: &mut Ctx<'_>) {
 }
 
 fn disable(ctx: &mut Ctx<'_>) {
-    feed(ctx);
+    flush_aof(ctx);
     if ctx.state.persist.rewriting.is_some() {
         ctx.out.log(Level::Notice, || "Killing running AOF rewrite child".into());
         cancel(ctx);
@@ -138,7 +138,7 @@ pub(crate) fn bgrewrite(ctx: &mut Ctx<'_>) -> Result<&'static str, &'static str>
 /// Starts a rewrite. No other background job may be running.
 pub(super) fn rewrite(ctx: &mut Ctx<'_>) {
     // Buffered writes are already in the dataset, so they belong in the old files.
-    feed(ctx);
+    flush_aof(ctx);
     let dataset = freeze_base(ctx);
     let persist = &mut ctx.state.persist;
     let job = persist.next_job_id();

@@ -14,12 +14,12 @@ mod rdb;
 mod shutdown;
 mod shutdown_failover;
 
-pub(crate) use aof::{apply_config, bgrewrite, feed, log, on_rewrite_done, restart};
+pub(crate) use aof::{apply_config, bgrewrite, flush_aof, log, on_rewrite_done, restart};
 pub(crate) use cron::cron;
 pub(crate) use dataset::{freeze, freeze_base};
 pub(crate) use rdb::{bgsave, disk_error, on_flush, on_save_done, save, start_save};
-pub(crate) use shutdown::{ShutdownOptions, abort, shut_down, signalled};
-pub(crate) use shutdown_failover::appoint;
+pub(crate) use shutdown::{ShutdownOptions, abort, on_signal, shut_down};
+pub(crate) use shutdown_failover::send_shutdown_failover;
 
 use crate::{
     io::{DiskReport, Effect, Exit, Level},
@@ -27,7 +27,7 @@ use crate::{
 };
 
 /// Handles the result of a disk operation.
-pub(crate) fn report(ctx: &mut Ctx<'_>, report: DiskReport<'_>) {
+pub(crate) fn on_disk_report(ctx: &mut Ctx<'_>, report: DiskReport<'_>) {
     match report {
         DiskReport::Saved { job, result } => on_save_done(ctx, job, result),
         DiskReport::Rewritten { job, result } => on_rewrite_done(ctx, job, result),

@@ -38,7 +38,7 @@ pub(crate) struct ShutdownOptions {
 const SHUTDOWN_ERROR: &[u8] = b"-ERR Errors trying to SHUTDOWN. Check logs.\r\n";
 
 /// Shuts down with the options in `shutdown-on-sigterm` or `shutdown-on-sigint`.
-pub(crate) fn signalled(ctx: &mut Ctx<'_>, signal: Signal) {
+pub(crate) fn on_signal(ctx: &mut Ctx<'_>, signal: Signal) {
     let text = match signal {
         Signal::Term => &ctx.state.config.shutdown_on_sigterm,
         Signal::Int => &ctx.state.config.shutdown_on_sigint,

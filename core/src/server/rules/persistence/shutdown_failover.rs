@@ -25,7 +25,7 @@ use crate::{
 pub(super) const DELIVERY_TIMEOUT_MS: u64 = 1000;
 
 /// Sends the failover command at the end of a turn, if it is due.
-pub(crate) fn appoint(ctx: &mut Ctx<'_>, cluster: &ClusterState) {
+pub(crate) fn send_shutdown_failover(ctx: &mut Ctx<'_>, cluster: &ClusterState) {
     let Some(shutdown) = ctx
         .state
         .persist

@@ -20,14 +20,14 @@ use crate::{
 /// Runs the cron if it is due.
 pub(crate) fn cron(ctx: &mut Ctx<'_>) {
     let now = ctx.now.mono;
-    if ctx.state.repl.due.is_none_or(|due| due > now) {
+    if ctx.state.repl.cron_due.is_none_or(|due| due > now) {
         return;
     }
     check_master_link(ctx);
     check_replica_timeouts(ctx);
     ping(ctx);
     free_backlog(ctx);
-    ctx.state.repl.due = next_run(ctx);
+    ctx.state.repl.cron_due = next_run(ctx);
 }
 
 /// Sends `REPLCONF ACK` with the applied offset.
@@ -116,9 +116,9 @@ fn free_backlog(ctx: &mut Ctx<'_>) {
     }
     let repl = &mut ctx.state.repl;
     repl.id = ReplId::random(&mut ctx.state.rng);
-    repl.before = None;
+    repl.secondary = None;
     repl.backlog = None;
-    repl.alone_since = None;
+    repl.no_replicas_since = None;
     let ttl = ctx.state.config.repl_backlog_ttl_s;
     ctx.out.log(Level::Notice, || {
         alloc::format!("Replication backlog freed after {ttl} seconds without connected replicas.")
@@ -129,7 +129,9 @@ fn free_backlog(ctx: &mut Ctx<'_>) {
 fn backlog_deadline(ctx: &Ctx<'_>) -> Option<Instant> {
     let (repl, ttl) = (&ctx.state.repl, ctx.state.config.repl_backlog_ttl_s);
     let can_expire = !repl.has_master() && repl.backlog.is_some() && ttl > 0;
-    repl.alone_since.filter(|_| can_expire).map(|since| since.plus_ms(ttl.saturating_mul(1000)))
+    repl.no_replicas_since
+        .filter(|_| can_expire)
+        .map(|since| since.plus_ms(ttl.saturating_mul(1000)))
 }
 
 /// When to run next.

@@ -9,7 +9,7 @@
 
 use alloc::{format, string::String};
 
-use super::{follow, unset_master};
+use super::{set_master, unset_master};
 use crate::{
     endpoint::Target,
     io::Level,
@@ -120,7 +120,7 @@ pub(super) fn step(ctx: &mut Ctx<'_>) {
         failover.target = Some(target.clone());
     }
     ctx.state.config.replicaof = Some(target.clone());
-    follow(ctx, Target::new(&target.0, target.1));
+    set_master(ctx, Target::new(&target.0, target.1));
 }
 
 /// `PSYNC id offset FAILOVER`: the master hands its role to this replica, if both have the same

@@ -29,11 +29,11 @@ pub(crate) fn start(ctx: &mut Ctx<'_>) {
     become_replica(ctx);
     // Connect later, after the dataset has been loaded from disk.
     ctx.state.repl.upstream = Some(Upstream::new(master, ctx.now.mono));
-    ctx.state.repl.due = Some(ctx.now.mono);
+    ctx.state.repl.cron_due = Some(ctx.now.mono);
 }
 
 /// Makes this node a replica of `master`, unless it is one already.
-pub(crate) fn follow(ctx: &mut Ctx<'_>, master: impl Into<Target>) {
+pub(crate) fn set_master(ctx: &mut Ctx<'_>, master: impl Into<Target>) {
     let master = master.into();
     let now = ctx.now.mono;
     ctx.state.repl.is_replica = true;
@@ -52,7 +52,7 @@ pub(crate) fn follow(ctx: &mut Ctx<'_>, master: impl Into<Target>) {
     let mut upstream = Upstream::new(master.clone(), now);
     upstream.down_since = down_since;
     repl.upstream = Some(upstream);
-    repl.due = Some(now.plus_ms(1000));
+    repl.cron_due = Some(now.plus_ms(1000));
     ctx.out.log(Level::Notice, || alloc::format!("Connecting to MASTER {master}"));
     dial(ctx);
 }
@@ -85,8 +85,8 @@ pub(crate) fn unset_master(ctx: &mut Ctx<'_>) {
     });
     disconnect_replicas(ctx);
     let repl = &mut ctx.state.repl;
-    repl.alone_since = Some(ctx.now.mono);
-    repl.due = Some(ctx.now.mono.plus_ms(1000));
+    repl.no_replicas_since = Some(ctx.now.mono);
+    repl.cron_due = Some(ctx.now.mono.plus_ms(1000));
 }
 
 /// Resets the link to the master. With a `hangup` reason, also closes the connection.
@@ -183,7 +183,7 @@ fn become_replica(ctx: &mut Ctx<'_>) {
     }
     repl.resumable = true;
     repl.write_offsets.clear();
-    repl.alone_since = None;
+    repl.no_replicas_since = None;
     repl.pinged_at = Instant::NEVER;
     repl.ensure_backlog(&ctx.state.config);
     ctx.out.log(Level::Notice, || {

@@ -1,6 +1,6 @@
 //! Replication logic: propagating writes, feeding replicas, and WAIT.
 //!
-//! The state is in [`crate::server::repl`]. [`attach()`] synchronizes a replica, [`follow`](mod@follow) changes
+//! The state is in [`crate::server::repl`]. [`attach()`] synchronizes a replica, [`set_master`](mod@follow) changes
 //! this node's role, and [`cron`](mod@cron) runs once a second. The master's stream is applied in
 //! `master_link`.
 //!
@@ -18,7 +18,7 @@ pub(crate) use failover::{
     FailoverOptions, abort as abort_failover, begin as begin_failover, on_failover_reply, take_over,
 };
 pub(crate) use follow::{
-    disconnect_replicas, follow, log_cached_master_discarded, reset_master_link, start,
+    disconnect_replicas, log_cached_master_discarded, reset_master_link, set_master, start,
     unset_master,
 };
 pub(crate) use resync::{SyncError, SyncRequest, attach, parse_psync};
@@ -145,7 +145,7 @@ pub(crate) fn record_write_offset(ctx: &mut Ctx<'_>, client: ClientId) {
 
 /// At the end of a turn, sends the new stream bytes to each replica in one effect, and replies to
 /// completed WAITs.
-pub(crate) fn feed(ctx: &mut Ctx<'_>) {
+pub(crate) fn feed_replicas(ctx: &mut Ctx<'_>) {
     if ctx.state.repl.failover.is_some() {
         failover::step(ctx);
     }

@@ -89,7 +89,7 @@ pub(crate) fn attach(
         acked_at: now,
         stage,
     });
-    repl.alone_since = None;
+    repl.no_replicas_since = None;
     if repl.replicas.len() == 1 {
         repl.pinged_at = now;
     }
@@ -114,7 +114,7 @@ fn replica_name(ctx: &Ctx<'_>, client: ClientId, replconf: &ReplconfInfo) -> Rep
 fn judge(repl: &Repl, id: Option<ReplId>, offset: u64) -> Resync {
     let Some(id) = id else { return Resync::FullAsked };
     let known = id != ReplId::NONE
-        && (id == repl.id || repl.before.is_some_and(|(old, end)| old == id && offset <= end));
+        && (id == repl.id || repl.secondary.is_some_and(|(old, end)| old == id && offset <= end));
     if !known {
         return Resync::FullOtherHistory;
     }
@@ -165,7 +165,7 @@ fn judge_request(ctx: &mut Ctx<'_>, request: &SyncRequest, name: &ReplicaName) -
 }
 
 fn log_id_mismatch(ctx: &mut Ctx<'_>, asked: &str, offset: i64) {
-    let Repl { id, before: secondary, .. } = &ctx.state.repl;
+    let Repl { id, secondary, .. } = &ctx.state.repl;
     ctx.out.log(Level::Notice, || match secondary {
         Some((old, end)) if old.as_str() == asked => alloc::format!(
             "Partial resynchronization not accepted: Requested offset for second ID was {offset}, \
@@ -239,7 +239,7 @@ fn full_resync(
 fn create_backlog(ctx: &mut Ctx<'_>) {
     let repl = &mut ctx.state.repl;
     repl.id = ReplId::random(&mut ctx.state.rng);
-    repl.before = None;
+    repl.secondary = None;
     repl.restart_backlog(&ctx.state.config);
     let id = repl.id;
     ctx.out.log(Level::Notice, || {
@@ -295,7 +295,7 @@ mod tests {
         let old = repl.id;
         repl.shift_id(id(b'c'));
         repl.append(&[0; 10]);
-        assert_eq!(repl.before, Some((old, 151)));
+        assert_eq!(repl.secondary, Some((old, 151)));
         assert_eq!(ask(&repl, old, 151), Resync::Partial { from: 151, bytes: 10 });
         assert_eq!(ask(&repl, old, 152), Resync::FullOtherHistory);
         assert_eq!(ask(&repl, id(b'c'), 152), Resync::Partial { from: 152, bytes: 9 });

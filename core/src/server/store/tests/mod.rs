@@ -51,7 +51,7 @@ fn assert_matches_model(store: &Keyspace, model: &Model) {
         .iter()
         .filter_map(|(key, value, expire)| {
             let Value::Str(text) = value else { return None };
-            Some((key.to_vec(), (text.view(&mut itoa::Buffer::new()).to_vec(), expire)))
+            Some((key.to_vec(), (text.as_bytes(&mut itoa::Buffer::new()).to_vec(), expire)))
         })
         .collect();
     assert_eq!(&contents, model);
@@ -171,7 +171,7 @@ proptest! {
         prop_assert_eq!(parse_i64(text.as_bytes()), expected);
         let stored = Str::new(text.as_bytes());
         let mut buf = itoa::Buffer::new();
-        prop_assert_eq!(stored.view(&mut buf), text.as_bytes());
+        prop_assert_eq!(stored.as_bytes(&mut buf), text.as_bytes());
         prop_assert_eq!(stored.len(), text.len());
     }
 }

@@ -26,7 +26,7 @@ use slotscope_core::{
 };
 
 use super::{clock::ms_since, ledger::AckedWrite, lock, session::RealDrill};
-use crate::client::connection::{Connection, here};
+use crate::client::connection::{Connection, localhost};
 
 /// The longest sleep of an application. It is short because the clock may jump meanwhile.
 const SLEEP_MAX_MS: u64 = 20;
@@ -130,7 +130,7 @@ impl App {
 impl Client {
     pub(super) fn new(real_drill: &RealDrill, timeout: Duration) -> Self {
         let servers =
-            real_drill.servers.instances.iter().map(|instance| here(instance.port)).collect();
+            real_drill.servers.instances.iter().map(|instance| localhost(instance.port)).collect();
         Self {
             servers,
             timeout,
@@ -197,10 +197,10 @@ impl Client {
     fn ask_server(&mut self, to: Addr, asking: bool, args: &[&str]) -> io::Result<Value> {
         let cached = self.open.remove(&to);
         let is_cached = cached.is_some();
-        let mut server =
-            cached.map_or_else(|| Connection::open(to)?.waiting(Some(self.timeout)), Ok)?;
-        let asked = if asking { server.ask(&["ASKING"]).map(drop) } else { Ok(()) };
-        match asked.and_then(|()| server.ask(args)) {
+        let mut server = cached
+            .map_or_else(|| Connection::open(to)?.with_read_timeout(Some(self.timeout)), Ok)?;
+        let asked = if asking { server.request(&["ASKING"]).map(drop) } else { Ok(()) };
+        match asked.and_then(|()| server.request(args)) {
             Ok(reply) => {
                 self.open.insert(to, server);
                 Ok(reply)

@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 use slotscope_core::client::Value;
 use slotscope_tutorial::drill::is_read_only;
 
-use crate::server::our_name;
+use crate::server::redis_name;
 
 /// The positions of the flags and the subcommands in an entry of `COMMAND`.
 const FLAGS: usize = 2;
@@ -95,7 +95,7 @@ pub(super) fn translate(args: &[String]) -> Vec<String> {
     match lower[..] {
         ["config", verb @ ("get" | "set"), ..] => {
             let names = (2..lower.len()).step_by(if verb == "set" { 2 } else { 1 });
-            names.for_each(|at| replace(at, our_name(lower[at])));
+            names.for_each(|at| replace(at, redis_name(lower[at])));
         }
         ["client", "kill" | "list", ..] => {
             let types = (3..lower.len()).filter(|at| lower[at - 1..=*at] == ["type", "primary"]);

@@ -193,8 +193,8 @@ fn is_converging(statuses: &[ServerStatus]) -> bool {
         let mut opinions = peers().filter(|peer| Some(peer.id) == status.id);
         match &status.view {
             Ok(_) => opinions.any(|peer| peer.health != Health::Ok),
-            Err(NoReply::Nobody) => opinions.any(|peer| peer.health == Health::Ok),
-            Err(NoReply::Late | NoReply::Refuses(_) | NoReply::Other(_)) => true,
+            Err(NoReply::ConnectionRefused) => opinions.any(|peer| peer.health == Health::Ok),
+            Err(NoReply::TimedOut | NoReply::Rejected(_) | NoReply::Other(_)) => true,
         }
     };
     statuses.iter().any(is_misjudged) || peers().any(|peer| peer.handshake)
@@ -231,13 +231,13 @@ fn replica_validity_ms(script: &Script) -> u64 {
 pub(super) fn seconds_to_alert(script: &Script) -> u64 {
     let timeout_ms = setting(script, TIMEOUT);
     let (mut ms, mut busy_until) = (0, Instant::ZERO);
-    for fault in script.faults.iter().filter(|fault| fault.at < script.open) {
+    for fault in script.faults.iter().filter(|fault| fault.at < script.alert_at) {
         let busy_ms = match fault.action {
             Action::Cut(..) => replica_validity_ms(script),
             Action::Kill(_) | Action::Freeze(_) => 3 * timeout_ms,
             _ => SERVING_MS,
         };
-        let end = fault.at.plus_ms(busy_ms).min(script.open).max(busy_until);
+        let end = fault.at.plus_ms(busy_ms).min(script.alert_at).max(busy_until);
         ms += end.ms_since(fault.at.max(busy_until));
         busy_until = end;
     }

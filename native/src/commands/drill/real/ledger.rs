@@ -45,6 +45,6 @@ impl Ledger {
     /// The impact since a time. Only writes that a read has missed count as lost.
     pub(super) fn impact(&self, since: Instant) -> ClientImpact {
         let lost = self.missed.iter().filter(|(at, _)| *at >= since).count() as u64;
-        ClientImpact { lost, ..ClientImpact::of_errors(self.errors(since).map(|(at, _)| at)) }
+        ClientImpact { lost, ..ClientImpact::from_errors(self.errors(since).map(|(at, _)| at)) }
     }
 }

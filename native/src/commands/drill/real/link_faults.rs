@@ -40,13 +40,13 @@ impl CutLinks {
         if self.0.iter().any(|cut| cut.replica == replica.port) {
             return Ok(());
         }
-        let (mut to_master, mut to_replica) = (master.door().open()?, replica.door().open()?);
+        let (mut to_master, mut to_replica) = (master.login().open()?, replica.login().open()?);
         let undo = if set(&mut to_master, [CUT, &replica.port.to_string()]).is_ok() {
             set(&mut to_replica, [CUT, &master.port.to_string()])?;
             vec![(to_master, [CUT, ""]), (to_replica, [CUT, ""])]
         } else {
             set(&mut to_master, ["bind", ""])?;
-            to_replica.ask(&["CLIENT", "KILL", "TYPE", "master"])?;
+            to_replica.request(&["CLIENT", "KILL", "TYPE", "master"])?;
             vec![(to_master, ["bind", "127.0.0.1"])]
         };
         self.0.push(Cut { replica: replica.port, since: Instant::now(), undo });
@@ -69,7 +69,7 @@ impl CutLinks {
 }
 
 fn set(server: &mut Connection, [name, value]: [&str; 2]) -> Result<()> {
-    match server.ask(&["CONFIG", "SET", name, value])?.as_error() {
+    match server.request(&["CONFIG", "SET", name, value])?.as_error() {
         Some(error) => bail!("CONFIG SET {name}: {error}"),
         None => Ok(()),
     }

@@ -47,11 +47,11 @@ use super::{
     RealArgs,
     output::{link, print_alert, print_effects, print_next_steps, print_verdict},
 };
-use crate::terminal::{print, say};
+use crate::terminal::{print, print_line};
 
 /// Plays a drill for which [`unsupported_reason`] returns `None`.
 pub(super) fn play(drill: Drill, args: &RealArgs, wants_post_mortem: bool) -> Result<()> {
-    let messages = drill.words;
+    let messages = drill.messages;
     let program =
         args.program.as_deref().map(|name| requirements::program(name, messages)).transpose()?;
     requirements::ensure_free_ports(&drill)?;
@@ -62,28 +62,28 @@ pub(super) fn play(drill: Drill, args: &RealArgs, wants_post_mortem: bool) -> Re
     let listener = shell::install_tools(&servers, messages)?;
     let (program, folder) =
         (args.program.as_deref().unwrap_or("slotscope server"), servers.folder.display());
-    say(&messages.with("real-starting", &[("program", &program), ("folder", &folder)]));
+    print_line(&messages.format("real-starting", &[("program", &program), ("folder", &folder)]));
 
     let real_drill = RealDrill::launch(drill, Arc::clone(&servers))?;
     let drill = &real_drill.drill;
-    say(&messages.count("real-alert-in", fast_forward::seconds_to_alert(&drill.script)));
-    real_drill.run_until(drill.script.open, &|| true);
+    print_line(&messages.count("real-alert-in", fast_forward::seconds_to_alert(&drill.script)));
+    real_drill.run_until(drill.script.alert_at, &|| true);
     real_drill.check_faults_injected()?;
     tools::serve(listener, Arc::clone(&real_drill));
     print_alert(drill);
-    say(&format!("{}\n", messages.say("how-real")));
+    print_line(&format!("{}\n", messages.text("how-real")));
     shell::run(&servers, messages)?;
 
     let left_at = real_drill.close();
-    say(&format!("\n{}", messages.say("real-watching")));
+    print_line(&format!("\n{}", messages.text("real-watching")));
     let findings = observation::collect_findings(&real_drill);
     real_drill.end();
     drop(cleanup_guard);
-    let judgement = Judgement::of(drill, &findings);
+    let judgement = Judgement::new(drill, &findings);
     let mut report = report(&real_drill, &findings, &judgement, left_at);
-    print_verdict(drill, &report.headline, &report.findings, &report.numbers);
+    print_verdict(drill, &report.headline, &report.findings, &report.impact_rows);
 
-    say(&format!("\n{}", messages.say("real-removed")));
+    print_line(&format!("\n{}", messages.text("real-removed")));
     let replay = replay::debrief(drill.clone(), &real_drill.typed(), left_at, &judgement)?;
     let link = match replay {
         Replay::Faithful(debrief) => {
@@ -91,32 +91,32 @@ pub(super) fn play(drill: Drill, args: &RealArgs, wants_post_mortem: bool) -> Re
             link(&debrief)
         }
         Replay::Unfaithful(reason) => {
-            say(&reason);
+            print_line(&reason);
             report.simulation = vec![reason];
             None
         }
     };
     print_next_steps(drill, link.as_deref());
     if wants_post_mortem {
-        print(&format!("\n{}", report.markdown(link.as_deref())));
+        print(&format!("\n{}", report.to_markdown(link.as_deref())));
     }
     Ok(())
 }
 
 /// Prints the result of the simulated replay, and returns it as paragraphs for the post-mortem.
 fn print_replay(debrief: &Debrief) -> Vec<String> {
-    let messages = debrief.session.drill().words;
-    say(&messages.say("real-replay"));
-    let verdict = messages.with("real-replayed", &[("verdict", &debrief.headline())]);
-    [&verdict].into_iter().chain(&debrief.odds()).for_each(|line| say(line));
-    for (name, text) in debrief.numbers() {
-        say(&messages.with("pair", &[("name", &name), ("what", &text)]));
+    let messages = debrief.session.drill().messages;
+    print_line(&messages.text("real-replay"));
+    let verdict = messages.format("real-replayed", &[("verdict", &debrief.headline())]);
+    [&verdict].into_iter().chain(&debrief.gamble_remarks()).for_each(|line| print_line(line));
+    for (name, text) in debrief.impact_rows() {
+        print_line(&messages.format("pair", &[("name", &name), ("what", &text)]));
     }
     print_effects(debrief);
-    let steps: Vec<_> = debrief.prices.iter().map(|effect| debrief.step(effect.entry)).collect();
-    let effects = (!steps.is_empty()).then(|| PostMortem::time_line(&steps));
-    let head = [messages.say("real-simulated-times"), verdict];
-    head.into_iter().chain(debrief.odds()).chain(effects).collect()
+    let steps: Vec<_> = debrief.effects.iter().map(|effect| debrief.step(effect.entry)).collect();
+    let effects = (!steps.is_empty()).then(|| PostMortem::timeline(&steps));
+    let head = [messages.text("real-simulated-times"), verdict];
+    head.into_iter().chain(debrief.gamble_remarks()).chain(effects).collect()
 }
 
 /// The report of the real run.
@@ -126,29 +126,29 @@ fn report<'a>(
     judgement: &Judgement,
     left_at: Instant,
 ) -> PostMortem<'a> {
-    let messages = real_drill.drill.words;
-    let is_slow = matches!(judgement.flaws[..], [Flaw::Slow(_)]);
+    let messages = real_drill.drill.messages;
+    let is_slow = matches!(judgement.flaws[..], [Flaw::TooManyErrors(_)]);
     let hints = lock(&real_drill.state).hints;
     let remarks = [
-        is_slow.then(|| messages.say("real-slow")),
+        is_slow.then(|| messages.text("real-slow")),
         (hints > 0).then(|| messages.count("with-hints", hints)),
     ];
     let numbers = [
-        Some((messages.say("you-since"), findings.say(messages))),
-        findings.again.map(|again| (messages.say("same-blow"), again.say(messages))),
+        Some((messages.text("you-since"), findings.describe(messages))),
+        findings.second_fault.map(|again| (messages.text("same-blow"), again.describe(messages))),
     ];
     let typed = real_drill.typed().into_iter();
     PostMortem {
         drill: &real_drill.drill,
-        headline: judgement.verdict().say(messages),
+        headline: judgement.verdict().label(messages),
         findings: judgement
             .sentences(messages)
             .into_iter()
             .chain(remarks.into_iter().flatten())
             .collect(),
         steps: typed.map(|line| (line.at, format!("`{}`", line.original))).collect(),
-        left_at,
-        numbers: numbers.into_iter().flatten().collect(),
+        closed_at: left_at,
+        impact_rows: numbers.into_iter().flatten().collect(),
         simulation: Vec::new(),
     }
 }

@@ -38,7 +38,7 @@ impl Monitor {
     }
 
     pub(super) fn status(&mut self, instance: &Instance) -> ServerStatus {
-        let remote = self.with_connection(instance, node_query::ask);
+        let remote = self.with_connection(instance, node_query::fetch_snapshot);
         let view = remote.and_then(|remote| remote.snapshot(Instant::ZERO).map_err(NoReply::Other));
         self.ids.extend(view.as_ref().ok().map(|view| (instance.port, view.id)));
         ServerStatus { id: self.ids.get(&instance.port).copied(), view }
@@ -46,7 +46,7 @@ impl Monitor {
 
     /// Sends one command.
     pub(super) fn ask(&mut self, instance: &Instance, args: &[&str]) -> Result<Value, NoReply> {
-        self.with_connection(instance, |server| Ok(server.ask(args)?))
+        self.with_connection(instance, |server| Ok(server.request(args)?))
     }
 
     fn with_connection<T>(
@@ -63,7 +63,7 @@ impl Monitor {
                 self.open.insert(instance.port, server);
                 Ok(answer)
             }
-            Err(error) if is_cached && error != NoReply::Late => {
+            Err(error) if is_cached && error != NoReply::TimedOut => {
                 self.with_connection(instance, query)
             }
             Err(error) => Err(error),
@@ -75,7 +75,7 @@ impl Monitor {
         for password in
             self.passwords.iter().rev().cloned().chain(instance.directive("requirepass"))
         {
-            if server.ask(&["AUTH", &password])?.as_error().is_none() {
+            if server.request(&["AUTH", &password])?.as_error().is_none() {
                 break;
             }
         }

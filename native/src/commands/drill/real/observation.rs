@@ -17,7 +17,7 @@ use super::{app::Client, ledger::AckedWrite, lock, session::RealDrill};
 use crate::{
     client::node_query::NoReply,
     processes::instance::Instance,
-    terminal::{complain, say},
+    terminal::{print_error, print_line},
 };
 
 /// The timeout for reading a key.
@@ -76,14 +76,14 @@ impl ObservedCluster for RealCluster<'_> {
     }
 
     fn prepare_second_fault(&self) -> Self {
-        say(&self.0.drill.words.say("real-second-fault"));
+        print_line(&self.0.drill.messages.text("real-second-fault"));
         Self(self.0)
     }
 
     fn inject(&mut self, action: Action) {
         // A server may fail to restart because the user edited its file. The drill is still judged.
         if let Err(error) = self.0.act(&action) {
-            complain(&format!("{error:#}"));
+            print_error(&format!("{error:#}"));
         }
     }
 }
@@ -120,12 +120,13 @@ fn servers(real_drill: &RealDrill) -> Vec<Server> {
     let server = |instance: &Instance| {
         let mut answers =
             (0..QUERY_ATTEMPTS).map(|_| lock(&real_drill.monitor).status(instance).view);
-        let view = answers.find(|reply| !matches!(reply, Err(NoReply::Late))).and_then(Result::ok);
+        let view =
+            answers.find(|reply| !matches!(reply, Err(NoReply::TimedOut))).and_then(Result::ok);
         let was_started = lock(&real_drill.state).started.contains(&instance.port);
         Server {
             port: instance.port,
             view,
-            is_away: script.is_away(instance.port, real_drill.clock.now()),
+            is_unreachable: script.is_unreachable(instance.port, real_drill.clock.now()),
             was_started,
             orphaned_keys: 0,
             settings: script
@@ -140,7 +141,7 @@ fn servers(real_drill: &RealDrill) -> Vec<Server> {
 
 /// Redis 8.8 neither lists nor counts the keys of a slot that it does not own, but `DBSIZE` includes them.
 fn orphaned_keys(real_drill: &RealDrill, instance: &Instance, server: &Server) -> Option<u64> {
-    server.has_own_data().then_some(())?;
+    server.has_master_role().then_some(())?;
     let mut monitor = lock(&real_drill.monitor);
     // In one transaction: the applications keep writing.
     for command in [&["MULTI"][..], &["DBSIZE"], &["KEYS", "*"]] {
@@ -150,7 +151,7 @@ fn orphaned_keys(real_drill: &RealDrill, instance: &Instance, server: &Server) -
     drop(monitor);
     let [size, keys] = replies.as_array()? else { return None };
     let keys = keys.as_array()?.iter().filter_map(Value::as_bytes);
-    let reachable = keys.filter(|key| server.is_home_of(key_slot(key))).count();
+    let reachable = keys.filter(|key| server.owns_or_imports(key_slot(key))).count();
     u64::try_from(size.as_int()?).ok()?.checked_sub(reachable as u64)
 }
 
@@ -170,7 +171,7 @@ fn setting(real_drill: &RealDrill, instance: &Instance, name: &str) -> Option<Se
     let in_force = reply.and_then(|reply| normalize(Some(reply.as_array()?.get(1)?.as_str()?)));
     Some(Setting {
         name: name.into(),
-        in_force: in_force.unwrap_or_else(|| on_disk.clone()),
+        current: in_force.unwrap_or_else(|| on_disk.clone()),
         on_disk,
     })
 }

@@ -56,12 +56,12 @@ pub(super) fn debrief(
     left_at: Instant,
     real: &Judgement,
 ) -> Result<Replay> {
-    let messages = drill.words;
-    let too_long = || Ok(Replay::Unfaithful(messages.say("replay-too-long")));
+    let messages = drill.messages;
+    let too_long = || Ok(Replay::Unfaithful(messages.text("replay-too-long")));
     if typed.len() > RECORDED_LINES_MAX {
         return too_long();
     }
-    let mut session = DrillSession::begin(Rc::new(drill))?;
+    let mut session = DrillSession::start(Rc::new(drill))?;
     for (n, recorded) in typed.iter().enumerate() {
         wait_until(&mut session, recorded.at);
         let Some(after) = with_line(&session, recorded) else {
@@ -71,23 +71,23 @@ pub(super) fn debrief(
             continue;
         };
         let entry = after.entries().last();
-        let output = entry.map(|entry| entry.said.to_ascii_lowercase()).unwrap_or_default();
+        let output = entry.map(|entry| entry.output.to_ascii_lowercase()).unwrap_or_default();
         if recorded.may_change && UNKNOWN.iter().any(|refusal| output.contains(refusal)) {
             return Ok(Replay::Unfaithful(
-                messages.with("replay-unknown-command", &[("line", &recorded.original)]),
+                messages.format("replay-unknown-command", &[("line", &recorded.original)]),
             ));
         }
         // A simulated line takes five seconds. Drop read-only lines that would delay the changes.
         let next_at = typed.get(n + 1).map_or(Instant::NEVER, |next| next.at);
         let has_time = session.now().plus_ms(LINE_MS) <= next_at;
-        if has_time || entry.is_some_and(|entry| entry.is_deed) {
+        if has_time || entry.is_some_and(|entry| entry.is_change) {
             session = after;
         }
     }
     wait_until(&mut session, left_at);
-    let mut debrief = Debrief::of(session);
-    if debrief.own.judgement.verdict_ignoring_time() != real.verdict_ignoring_time() {
-        return Ok(Replay::Unfaithful(messages.say("replay-differs")));
+    let mut debrief = Debrief::new(session);
+    if debrief.outcome.judgement.verdict_ignoring_time() != real.verdict_ignoring_time() {
+        return Ok(Replay::Unfaithful(messages.text("replay-differs")));
     }
     debrief.finish();
     Ok(Replay::Faithful(Box::new(debrief)))
@@ -97,7 +97,7 @@ fn wait_until(session: &mut DrillSession, moment: Instant) {
     let ms = moment.ms_since(session.now());
     if ms >= PAUSE_MIN_MS {
         // The step is rejected only if the session is over.
-        drop(session.take(Step::Wait(ms)));
+        drop(session.execute(Step::Wait(ms)));
     }
 }
 
@@ -106,7 +106,7 @@ fn with_line(session: &DrillSession, typed: &RecordedLine) -> Option<DrillSessio
     let answer = if typed.succeeded { "yes yes" } else { "echo no" };
     [typed.line.clone(), format!("{answer} | {}", typed.line)].into_iter().find_map(|line| {
         let mut after = session.clone();
-        after.take(Step::Line(line)).ok()?;
+        after.execute(Step::Line(line)).ok()?;
         (after.prompt() == Prompt::Shell).then_some(after)
     })
 }

@@ -33,9 +33,9 @@ pub(in crate::commands::drill) fn unsupported_reason(script: &Script) -> Option<
         Action::Cut(..) if is_restored_before_alert(script, fault) => None,
         _ => unsupported_action(&fault.action),
     });
-    let again = script.rules.again.iter().find_map(|(_, target)| match target {
-        FaultTarget::Does(action) => unsupported_action(action),
-        FaultTarget::Owner(_) | FaultTarget::Fullest => None,
+    let again = script.rules.second_fault.iter().find_map(|(_, target)| match target {
+        FaultTarget::Action(action) => unsupported_action(action),
+        FaultTarget::SlotOwner(_) | FaultTarget::MachineWithMostMasters => None,
     });
     let is_slow = script.plan.net.latency_us > LATENCY_MAX_US;
     let is_plain = script.plan.nodes.iter().all(|node| node.runs == Runs::Member)
@@ -60,9 +60,9 @@ fn escapes_drill(script: &Script) -> bool {
 
 /// All commands that the plan sends, including those of the second fault.
 fn commands(script: &Script) -> impl Iterator<Item = &[String]> {
-    let again = script.rules.again.iter().filter_map(|(_, target)| match target {
-        FaultTarget::Does(action) => Some(action),
-        FaultTarget::Owner(_) | FaultTarget::Fullest => None,
+    let again = script.rules.second_fault.iter().filter_map(|(_, target)| match target {
+        FaultTarget::Action(action) => Some(action),
+        FaultTarget::SlotOwner(_) | FaultTarget::MachineWithMostMasters => None,
     });
     script.faults.iter().map(|fault| &fault.action).chain(again).filter_map(|action| match action {
         Action::Command(_, args) => Some(args.as_slice()),
@@ -106,7 +106,7 @@ fn unsupported_action(action: &Action) -> Option<&'static str> {
 fn is_restored_before_alert(script: &Script, cut: &Fault) -> bool {
     let Action::Cut(one, other) = cut.action else { return false };
     let restores = |fault: &Fault| {
-        (cut.at..=script.open).contains(&fault.at)
+        (cut.at..=script.alert_at).contains(&fault.at)
             && [Action::Heal, Action::Join(one, other)].contains(&fault.action)
     };
     link_faults::pair(&script.plan, one, other).is_some() && script.faults.iter().any(restores)
@@ -132,12 +132,12 @@ pub(super) fn ensure_free_ports(drill: &Drill) -> Result<()> {
     let other = (first..=PORT_MAX).step_by(PORT_STEP).skip(1).find(are_free);
     let other = other.map_or_else(|| "PORT".into(), |port| port.to_string());
     let id = if is_airplay_port(*taken) { "real-port-airplay" } else { "real-port-taken" };
-    bail!(drill.words.with(id, &[("port", taken), ("other", &other)]))
+    bail!(drill.messages.format(id, &[("port", taken), ("other", &other)]))
 }
 
 /// Finds the server program by name or path.
 pub(super) fn program(name: &str, messages: Messages) -> Result<PathBuf> {
-    find_program(name).with_context(|| messages.with("real-no-program", &[("name", &name)]))
+    find_program(name).with_context(|| messages.format("real-no-program", &[("name", &name)]))
 }
 
 #[cfg(test)]
@@ -152,13 +152,13 @@ mod tests {
     #[test]
     fn a_plan_that_processes_cannot_run_is_simulated() {
         let with = |rows: &str| {
-            let mut folder = Folder::named("05").unwrap();
+            let mut folder = Folder::find("05").unwrap();
             folder
                 .files
                 .iter_mut()
                 .filter(|(name, _)| name == "plan.txt")
                 .for_each(|(_, text)| *text += rows);
-            unsupported_reason(&Drill::read(&folder, &Variant::default(), Lang::En).unwrap().script)
+            unsupported_reason(&Drill::load(&folder, &Variant::default(), Lang::En).unwrap().script)
         };
         assert_eq!(with("at 5s cut-line 7002 7005\nat 9s heal"), None);
         assert_eq!(with("at 5s cut-line 7002 7005\nat 5m heal"), Some(NEEDS_NETWORK));

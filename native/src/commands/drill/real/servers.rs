@@ -27,10 +27,10 @@ use crate::{
         process::{self, Pid},
     },
     processes::{
-        instance::{Instance, LOOK_AGAIN, PID, Stopped},
-        login::Greeting,
+        instance::{Instance, PID_FILE, POLL_INTERVAL, StopOutcome},
+        login::Readiness,
     },
-    terminal::complain,
+    terminal::print_error,
 };
 
 /// The name of each server's log file, as in the simulated shell.
@@ -76,7 +76,13 @@ impl Servers {
         let instances =
             drill.script.plan.nodes.iter().map(|node| Instance::new(&folder, node.port));
         let instances = instances.collect();
-        Ok(Self { folder, instances, program, messages: drill.words, resources: Mutex::default() })
+        Ok(Self {
+            folder,
+            instances,
+            program,
+            messages: drill.messages,
+            resources: Mutex::default(),
+        })
     }
 
     /// Creates the folders. Each server gets the simulator's `nodes.conf`, so the servers form a
@@ -96,7 +102,7 @@ impl Servers {
                 // As in the simulator, a full sync starts without delay, and there are no automatic
                 // snapshots.
                 let base_config = format!(
-                    "port {}\nbind 127.0.0.1\nlogfile {LOG}\npidfile {PID}\ncluster-enabled yes\n\
+                    "port {}\nbind 127.0.0.1\nlogfile {LOG}\npidfile {PID_FILE}\ncluster-enabled yes\n\
                      cluster-config-file nodes.conf\nrepl-diskless-sync-delay 0\nsave \"\"\n",
                     instance.port
                 );
@@ -118,7 +124,7 @@ impl Servers {
 
     fn cannot_write(&self) -> String {
         let parent = self.folder.parent().unwrap_or(&self.folder).display();
-        self.messages.with("real-no-folder", &[("folder", &parent)])
+        self.messages.format("real-no-folder", &[("folder", &parent)])
     }
 
     /// The drill's server with this port.
@@ -149,30 +155,30 @@ impl Servers {
         let name = command.get_program().display().to_string();
         let child = process::detach(&mut command)
             .spawn()
-            .with_context(|| self.messages.with("real-cannot-run", &[("name", &name)]))?;
+            .with_context(|| self.messages.format("real-cannot-run", &[("name", &name)]))?;
         resources.children.insert(instance.port, child);
         Ok(())
     }
 
     pub(super) fn wait_until_ready(&self, instance: &Instance) -> Result<()> {
         let started_at = Instant::now();
-        while !matches!(instance.door().knock(), Greeting::Ready(_)) {
+        while !matches!(instance.login().probe(), Readiness::Ready(_)) {
             let has_ended = lock(&self.resources).has_ended(instance) && instance.pid().is_none();
             if has_ended || started_at.elapsed() > START_TIMEOUT {
                 let log = fs::read(instance.folder.join(LOG)).unwrap_or_default();
                 let log = String::from_utf8_lossy(&log);
                 let last = log.trim_end().lines().next_back().unwrap_or("–");
                 let args = [("port", &instance.port as _), ("line", &last as _)];
-                return Err(anyhow!(self.messages.with("real-no-start", &args)));
+                return Err(anyhow!(self.messages.format("real-no-start", &args)));
             }
-            thread::sleep(LOOK_AGAIN);
+            thread::sleep(POLL_INTERVAL);
         }
         Ok(())
     }
 
     /// Shuts a server down, and kills it if it refuses, as a service manager does.
     pub(super) fn stop(&self, instance: &Instance) -> Result<()> {
-        if instance.stop()? == Stopped::Refuses {
+        if instance.stop()? == StopOutcome::CannotSave {
             instance.kill()?;
         }
         lock(&self.resources).reap(instance);
@@ -209,7 +215,7 @@ impl Servers {
             drop(process::hang_up(shell));
             let started_at = Instant::now();
             while process::is_alive(shell) && started_at.elapsed() < SHELL_EXIT_TIMEOUT {
-                thread::sleep(LOOK_AGAIN);
+                thread::sleep(POLL_INTERVAL);
             }
         }
         if std::mem::take(&mut resources.has_folder) {
@@ -220,10 +226,10 @@ impl Servers {
             }
             if let Err(error) = fs::remove_dir_all(&self.folder) {
                 let folder = self.folder.display();
-                complain(
+                print_error(
                     &self
                         .messages
-                        .with("real-cleanup-failed", &[("folder", &folder), ("why", &error)]),
+                        .format("real-cleanup-failed", &[("folder", &folder), ("why", &error)]),
                 );
             }
         }

@@ -12,7 +12,7 @@ use slotscope_core::{
     sim::{Action, AppPlan, FaultEffect, HostIdx, WorkloadOptions},
     time::Instant,
 };
-use slotscope_tutorial::drill::{Drill, clock};
+use slotscope_tutorial::drill::{Drill, format_clock};
 
 use super::{
     app,
@@ -29,7 +29,7 @@ use super::{
 use crate::{
     platform::process::{pause, resume},
     processes::{
-        instance::{Instance, LOOK_AGAIN, control},
+        instance::{Instance, POLL_INTERVAL, control},
         ownership::Process,
     },
 };
@@ -87,8 +87,8 @@ impl RealDrill {
         while !fast_forward::is_healthy(
             &servers.instances.iter().map(|instance| monitor.status(instance)).collect::<Vec<_>>(),
         ) {
-            ensure!(started_at.elapsed() < READY_TIMEOUT, drill.words.say("real-no-cluster"));
-            thread::sleep(2 * LOOK_AGAIN);
+            ensure!(started_at.elapsed() < READY_TIMEOUT, drill.messages.text("real-no-cluster"));
+            thread::sleep(2 * POLL_INTERVAL);
         }
         let mut ask =
             |args: &[&str]| monitor.ask(&servers.instances[0], args).unwrap_or(Value::Null);
@@ -130,7 +130,7 @@ impl RealDrill {
             };
             let mut state = lock(&self.state);
             if let Err(error) = result {
-                state.failure.get_or_insert(format!("{}: {error:#}", clock(fault.at)));
+                state.failure.get_or_insert(format!("{}: {error:#}", format_clock(fault.at)));
             }
             state.next_fault = n + 1;
         }
@@ -145,7 +145,9 @@ impl RealDrill {
     /// Fails if a fault could not be injected, because the alert would then be false.
     pub(super) fn check_faults_injected(&self) -> Result<()> {
         match &lock(&self.state).failure {
-            Some(error) => bail!(self.drill.words.with("real-fault-failed", &[("why", error)])),
+            Some(error) => {
+                bail!(self.drill.messages.format("real-fault-failed", &[("why", error)]))
+            }
             None => Ok(()),
         }
     }
@@ -159,7 +161,7 @@ impl RealDrill {
             Action::Restart(host) => self.start(self.instance(*host))?,
             Action::Freeze(host) | Action::Thaw(host) => {
                 match (action, self.instance(*host).process()) {
-                    (Action::Freeze(_), Process::Runs(pid)) => control(pid, pause)?,
+                    (Action::Freeze(_), Process::Running(pid)) => control(pid, pause)?,
                     (Action::Thaw(_), Process::Paused(pid)) => control(pid, resume)?,
                     _ => return Ok(()),
                 }
@@ -185,7 +187,7 @@ impl RealDrill {
 
     /// Sends a scripted command. As in the simulator, the reply is ignored.
     fn command(&self, instance: &Instance, args: &[String]) -> Result<()> {
-        if !matches!(instance.process(), Process::Runs(_)) {
+        if !matches!(instance.process(), Process::Running(_)) {
             return Ok(());
         }
         let resolve_node_id = |word: &String| {
@@ -195,9 +197,9 @@ impl RealDrill {
             id.map_or_else(|| word.clone(), |id| id.to_string())
         };
         let args: Vec<String> = args.iter().map(resolve_node_id).collect();
-        let mut server = instance.door().open()?;
+        let mut server = instance.login().open()?;
         // After `SHUTDOWN` there is no answer.
-        drop(server.ask(&args));
+        drop(server.request(&args));
         lock(&self.monitor).note_passwords(&args);
         Ok(())
     }
@@ -205,7 +207,7 @@ impl RealDrill {
     /// Starts a stopped server.
     pub(super) fn start(&self, instance: &Instance) -> Result<()> {
         self.servers.start(instance)?;
-        if self.clock.now() >= self.drill.script.open {
+        if self.clock.now() >= self.drill.script.alert_at {
             lock(&self.state).started.push(instance.port);
         }
         Ok(())

@@ -20,7 +20,7 @@ use slotscope_tutorial::drill::Messages;
 use super::{replay::shell_quote, servers::Servers, signals};
 use crate::{
     platform::process::{exit_signal, find_program},
-    terminal::say,
+    terminal::print_line,
 };
 
 /// The environment variable with the path of the drill's socket.
@@ -67,7 +67,7 @@ pub(super) fn install_tools(servers: &Servers, messages: Messages) -> Result<Uni
         fs::write(tools_dir.join(".zshrc"), format!("{ZSH}{tools}{PROMPT}"))
     })?;
     // This fails if the path is longer than about a hundred bytes.
-    UnixListener::bind(tools_dir.join("sock")).with_context(|| messages.say("real-no-socket"))
+    UnixListener::bind(tools_dir.join("sock")).with_context(|| messages.text("real-no-socket"))
 }
 
 /// Runs the shell until it exits. Piped input is forwarded to it.
@@ -82,7 +82,7 @@ pub(super) fn run(servers: &Servers, messages: Messages) -> Result<()> {
         "zsh" => command.env("OWN_ZDOTDIR", user_zdotdir).env("ZDOTDIR", &tools_dir).arg("-i"),
         _ => command.env("ENV", tools_dir.join("shrc")).arg("-i"),
     };
-    let context = || messages.with("real-cannot-run", &[("name", &shell.display())]);
+    let context = || messages.format("real-cannot-run", &[("name", &shell.display())]);
     let mut child = servers.spawn_shell(&mut command).with_context(context)?;
     if let Some(mut input) = child.stdin.take() {
         let first = format!(". {}\n", shell_quote(&tools_dir.join("tools").to_string_lossy()));
@@ -107,8 +107,12 @@ fn choose_shell(messages: Messages) -> PathBuf {
     found.unwrap_or_else(|| {
         let other = find_program("bash").unwrap_or_else(|| "/bin/sh".into());
         if !preferred.is_empty() {
-            say(&messages
-                .with("real-other-shell", &[("name", &preferred), ("other", &other.display())]));
+            print_line(
+                &messages.format(
+                    "real-other-shell",
+                    &[("name", &preferred), ("other", &other.display())],
+                ),
+            );
         }
         other
     })

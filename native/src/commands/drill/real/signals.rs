@@ -9,7 +9,7 @@ use std::{
 use slotscope_tutorial::drill::Messages;
 
 use super::servers::Servers;
-use crate::{platform::signal::on_exit_signal, terminal::complain};
+use crate::{platform::signal::on_exit_signal, terminal::print_error};
 
 /// By shell convention, the exit code after a signal is this plus the signal's number.
 const SIGNAL_EXIT_BASE: i32 = 128;
@@ -28,7 +28,7 @@ pub(super) fn watch(servers: &Arc<Servers>, messages: Messages) -> io::Result<()
 /// Cleans up, and exits with the code for this signal.
 pub(super) fn exit_on_signal(servers: &Servers, messages: Messages, signal: i32) -> ! {
     servers.clean_up(|| {
-        complain(&format!("\n{}", messages.say("real-interrupted")));
+        print_error(&format!("\n{}", messages.text("real-interrupted")));
         process::exit(SIGNAL_EXIT_BASE + signal)
     })
 }

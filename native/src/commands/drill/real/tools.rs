@@ -11,7 +11,7 @@ use std::{
 use anyhow::{Context as _, Result, anyhow, bail, ensure};
 use serde::{Deserialize, Serialize};
 use slotscope_core::sim::{HostIdx, World};
-use slotscope_tutorial::drill::{APP_MS, clock, sleep_ms};
+use slotscope_tutorial::drill::{APP_WINDOW_MS, format_clock, sleep_ms};
 
 use super::{
     dialect, lock, logs,
@@ -69,7 +69,7 @@ fn handle(mut stream: &UnixStream, real_drill: &RealDrill) -> io::Result<()> {
     };
     stream.set_nonblocking(true)?;
     let output = match serde_json::from_str(&line)? {
-        _ if !is_open() => Err(anyhow!(real_drill.drill.words.say("real-closed"))),
+        _ if !is_open() => Err(anyhow!(real_drill.drill.messages.text("real-closed"))),
         Request::Tool(args) => real_drill.tool(&args, &is_wanted),
         Request::CheckAddress(host, port) => real_drill.check_address(&host, port),
         Request::Cli(args) => {
@@ -93,16 +93,16 @@ fn handle(mut stream: &UnixStream, real_drill: &RealDrill) -> io::Result<()> {
 
 impl RealDrill {
     fn tool(&self, line: &[String], is_wanted: &dyn Fn() -> bool) -> Result<String> {
-        let (messages, at) = (self.drill.words, self.clock.now());
+        let (messages, at) = (self.drill.messages, self.clock.now());
         let line: Vec<&str> = line.iter().map(String::as_str).collect();
         let output = match line[..] {
-            [] | ["help" | "--help", ..] => return Ok(messages.say("help-real")),
-            ["clock"] => return Ok(clock(at)),
+            [] | ["help" | "--help", ..] => return Ok(messages.text("help-real")),
+            ["clock"] => return Ok(format_clock(at)),
             ["alert", ..] => return Ok(crate::commands::drill::output::alert(&self.drill)),
             ["hint", ..] => return Ok(self.hint()),
             ["wait", ref time @ ..] => {
                 let ms = time.first().filter(|_| time.len() == 1).and_then(|time| sleep_ms(time));
-                let ms = ms.with_context(|| messages.say("usage-wait"))?;
+                let ms = ms.with_context(|| messages.text("usage-wait"))?;
                 self.run_until(at.plus_ms(ms), is_wanted);
                 return Ok(String::new());
             }
@@ -112,12 +112,12 @@ impl RealDrill {
                 logs::merge(&instances, &self.clock, messages)
             }
             ["app", ..] => self.app(),
-            ["map", ..] => self.drill.say_map(),
-            ["jobs"] => self.drill.say_jobs(&lock(&self.state).stopped_jobs),
+            ["map", ..] => self.drill.format_map(),
+            ["jobs"] => self.drill.format_jobs(&lock(&self.state).stopped_jobs),
             ["jobs", verb @ ("stop" | "start"), job] => self.set_job(job, verb == "start")?,
-            ["jobs", ..] => bail!(messages.say("usage-jobs")),
+            ["jobs", ..] => bail!(messages.text("usage-jobs")),
             ["start" | "stop" | "restart"] => {
-                bail!(messages.with("usage-start", &[("port", &self.drill.script.ports()[0])]));
+                bail!(messages.format("usage-start", &[("port", &self.drill.script.ports()[0])]));
             }
             [verb @ ("start" | "stop" | "restart"), ref names @ ..] => {
                 let instances = self.instances(names)?;
@@ -133,7 +133,7 @@ impl RealDrill {
                 ensure!(is_success, output);
                 return Ok(output);
             }
-            [name, ..] => bail!(messages.with("not-found", &[("name", &name)])),
+            [name, ..] => bail!(messages.format("not-found", &[("name", &name)])),
         };
         self.record(&line);
         Ok(output)
@@ -184,7 +184,7 @@ impl RealDrill {
         let script = &self.drill.script;
         let is_ours = script.host(port).is_some();
         if is_ours && (host == "localhost" || host.parse() == Ok(Ipv4Addr::LOCALHOST)) {
-            ensure!(!script.is_away(port, self.clock.now()), "No route to host");
+            ensure!(!script.is_unreachable(port, self.clock.now()), "No route to host");
             return Ok(String::new());
         }
         // `localhost` has a second address, at which no server of a drill listens.
@@ -193,40 +193,38 @@ impl RealDrill {
         {
             bail!("Connection refused");
         }
-        let (messages, ports) = (self.drill.words, script.ports());
-        bail!(
-            messages.with(
-                "real-foreign-server",
-                &[("port", &ports[0]), ("ports", &messages.list(&ports))]
-            )
-        )
+        let (messages, ports) = (self.drill.messages, script.ports());
+        bail!(messages.format(
+            "real-foreign-server",
+            &[("port", &ports[0]), ("ports", &messages.join_phrases(&ports))]
+        ))
     }
 
     /// The servers that words name: `7002`, `7002/`, `127.0.0.1:7002`.
     fn instances(&self, names: &[&str]) -> Result<Vec<&Instance>> {
         let ports: Vec<u16> =
-            names.iter().map(|word| self.drill.port_in(word)).collect::<Result<_, _>>()?;
+            names.iter().map(|word| self.drill.parse_port(word)).collect::<Result<_, _>>()?;
         Ok(ports.into_iter().filter_map(|port| self.servers.instance(port)).collect())
     }
 
     fn hint(&self) -> String {
         let mut state = lock(&self.state);
         let Some(hint) = self.drill.story.hints.get(state.hints) else {
-            return self.drill.words.say("no-more-hints");
+            return self.drill.messages.text("no-more-hints");
         };
         state.hints += 1;
-        self.drill.say_hint(hint)
+        self.drill.format_hint(hint)
     }
 
     fn app(&self) -> String {
-        let since = self.clock.now().minus_ms(APP_MS);
+        let since = self.clock.now().minus_ms(APP_WINDOW_MS);
         let ledger = lock(&self.ledger);
         let errors = ledger.errors(since).map(|(_, error)| error);
-        self.drill.say_app(ledger.acked(since), errors, ledger.impact(since))
+        self.drill.format_app(ledger.acked(since), errors, ledger.impact(since))
     }
 
     fn set_job(&self, name: &str, is_enabled: bool) -> Result<String> {
-        let output = self.drill.say_job_set(name, is_enabled)?;
+        let output = self.drill.format_job_change(name, is_enabled)?;
         let stopped = &mut lock(&self.state).stopped_jobs;
         stopped.retain(|known| known != name);
         stopped.extend((!is_enabled).then(|| name.to_owned()));
@@ -234,9 +232,9 @@ impl RealDrill {
     }
 
     fn service(&self, verb: &str, instance: &Instance) -> Result<String> {
-        let (messages, port) = (self.drill.words, instance.port);
-        if self.drill.script.is_away(port, self.clock.now()) {
-            bail!(self.drill.say_away(port));
+        let (messages, port) = (self.drill.messages, instance.port);
+        if self.drill.script.is_unreachable(port, self.clock.now()) {
+            bail!(self.drill.format_unreachable(port));
         }
         match (verb, instance.pid()) {
             ("start", Some(_)) => return Ok(messages.count("runs-already", port)),

@@ -26,7 +26,7 @@ use crate::{
     client::connection::{self, ConnectionFilter},
     commands::redis_cli,
     lang::Lang,
-    terminal::{complain, say},
+    terminal::{print_error, print_line},
 };
 
 /// The commands that `redis-cli` sends by itself.
@@ -53,11 +53,11 @@ pub(crate) fn tool(name: &str, args: &[String]) -> Option<ExitCode> {
     let first = TOOLS.contains(&name).then(|| (name != "drill").then(|| name.to_owned()))?;
     Some(match ask(&socket, &Request::Tool(first.into_iter().chain(args.to_vec()).collect())) {
         Ok(text) => {
-            text.lines().for_each(say);
+            text.lines().for_each(print_line);
             ExitCode::SUCCESS
         }
         Err(error) => {
-            complain(&error.to_string());
+            print_error(&error.to_string());
             ExitCode::FAILURE
         }
     })
@@ -65,7 +65,11 @@ pub(crate) fn tool(name: &str, args: &[String]) -> Option<ExitCode> {
 
 fn cli(socket: &Path, args: &[String]) -> ExitCode {
     let is_manager = args.iter().any(|word| word == "--cluster");
-    connection::fence_in(Wrapper { socket: socket.into(), is_manager, password: Mutex::default() });
+    connection::install_filter(Wrapper {
+        socket: socket.into(),
+        is_manager,
+        password: Mutex::default(),
+    });
     // If the drill is over, the filter reports that.
     drop(is_manager.then(|| ask(socket, &Request::Cli(args.to_vec()))));
     let code = redis_cli::run(args);
@@ -76,11 +80,11 @@ fn cli(socket: &Path, args: &[String]) -> ExitCode {
 }
 
 impl ConnectionFilter for Wrapper {
-    fn admits(&self, to: Addr) -> io::Result<()> {
+    fn check_connect(&self, to: Addr) -> io::Result<()> {
         self.ask(&Request::CheckAddress(to.ip.to_string(), to.port))
     }
 
-    fn passes(&self, to: Addr, command: &[&[u8]]) -> io::Result<()> {
+    fn check_command(&self, to: Addr, command: &[&[u8]]) -> io::Result<()> {
         let command: Vec<String> =
             command.iter().map(|arg| String::from_utf8_lossy(arg).into()).collect();
         if let Some((host, port)) = remote_address(&command) {
@@ -128,6 +132,6 @@ fn ask(socket: &Path, request: &Request) -> Result<String> {
     match exchange() {
         Ok(Response::Success(text)) => Ok(text),
         Ok(Response::Failure(text)) => bail!(text),
-        Err(_) => bail!(Messages(Lang::here().listed()).say("real-closed")),
+        Err(_) => bail!(Messages(Lang::detect().to_tutorial()).text("real-closed")),
     }
 }

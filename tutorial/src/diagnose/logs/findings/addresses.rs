@@ -8,7 +8,7 @@ use super::{
     has_no_link, is_member, partition,
 };
 use crate::diagnose::{
-    logs::timeline::{End, Kind, Line, Node, Process, Timeline},
+    logs::timeline::{End, EpisodeKind, Line, Node, Process, Timeline},
     status::State,
 };
 
@@ -69,7 +69,8 @@ fn running<'t>(timeline: &'t Timeline<'t>) -> impl Iterator<Item = &'t Process> 
 
 /// The failure of a replica's last attempt to sync, and the address that it had dialled.
 fn last_failure<'t>(timeline: &'t Timeline<'t>, replica: &'t Process) -> Option<(Line, &'t str)> {
-    let sync = timeline.episodes_of(replica, Kind::Sync).rfind(|it| it.failure().is_some())?;
+    let sync =
+        timeline.episodes_of(replica, EpisodeKind::Sync).rfind(|it| it.failure().is_some())?;
     let failure = sync.failure().filter(|_| has_no_link(timeline, replica))?;
     let is_last = !timeline.lines(replica, "replica.synced|replica.resumed").any(|it| it > failure);
     is_last.then_some((failure, timeline.value(sync.first(), "addr")?))

@@ -8,7 +8,7 @@ use super::{
     Absence, Cause,
     absence::{DETECTION_MS, REACTION_MS},
 };
-use crate::diagnose::logs::timeline::{End, Kind, Line, Outcome, Process, Timeline};
+use crate::diagnose::logs::timeline::{End, EpisodeKind, Line, Outcome, Process, Timeline};
 
 /// A server that comes back writes its first line within this time of the others noticing it.
 const RESUME_MS: i64 = 10_000;
@@ -108,7 +108,7 @@ fn silence_cause(
     }
     let lines = last_before.into_iter().chain([resumed]);
     let is_forking = last_before.and_then(|line| timeline.episode(line)).is_some_and(|episode| {
-        matches!(episode.kind, Kind::ServeSync | Kind::Save | Kind::Rewrite)
+        matches!(episode.kind, EpisodeKind::ServeSync | EpisodeKind::Save | EpisodeKind::Rewrite)
             && !matches!(episode.outcome, Outcome::Succeeded(end) | Outcome::Failed(end) if end < noticed)
             && timeline.ms(episode.first()) >= since
     });

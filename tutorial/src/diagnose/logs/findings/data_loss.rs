@@ -7,7 +7,7 @@ use super::{
     Analysis, Cause, Finding, PING_BYTES, SAME_EVENT_MS, Severity, absence::promotions, has_no_link,
 };
 use crate::diagnose::{
-    logs::timeline::{End, Episode, Kind, Line, Loaded, Node, Process, Timeline},
+    logs::timeline::{End, Episode, EpisodeKind, Line, Loaded, Node, Process, Timeline},
     status::State,
 };
 
@@ -22,7 +22,8 @@ pub(super) fn find(analysis: &mut Analysis<'_>) {
     let restarts = recent.filter(|it| it.first() >= timeline.complete_from);
     let mut findings: Vec<Finding> =
         restarts.filter_map(|it| LossyRestart::detect(timeline, it)?.finding(analysis)).collect();
-    let syncs = timeline.episodes.iter().rev().filter(|it| it.kind == Kind::Sync).take(RECENT_MAX);
+    let syncs =
+        timeline.episodes.iter().rev().filter(|it| it.kind == EpisodeKind::Sync).take(RECENT_MAX);
     let is_new = |sync: &&Episode| !findings.iter().any(|it| it.proof.contains(&sync.last()));
     let emptied = syncs.filter(is_new).find_map(|sync| find_emptied_replica(analysis, sync));
     findings.extend(emptied);
@@ -121,7 +122,8 @@ impl<'t> LossyRestart<'t> {
             .replicas
             .iter()
             .find(|it| it.end == End::NotLogged && has_no_link(timeline, it))?;
-        let has_data = timeline.episodes_of(replica, Kind::Sync).any(|it| it.success().is_some());
+        let has_data =
+            timeline.episodes_of(replica, EpisodeKind::Sync).any(|it| it.success().is_some());
         let is_running = timeline.next(self.master).is_none() && self.master.end == End::NotLogged;
         let is_replaced = promotions(timeline).any(|won| {
             Some(won) > self.previous.map(Process::last)
@@ -138,7 +140,7 @@ impl<'t> LossyRestart<'t> {
 
     /// The first full sync that the master completed, in its own log.
     fn served_sync(&self) -> Option<&'t Episode> {
-        self.timeline.episodes_of(self.master, Kind::ServeSync).find(|sync| {
+        self.timeline.episodes_of(self.master, EpisodeKind::ServeSync).find(|sync| {
             sync.find(self.timeline, "master.synced").is_some_and(|line| self.is_master_at(line))
         })
     }
@@ -149,7 +151,7 @@ impl<'t> LossyRestart<'t> {
         let sync = timeline
             .processes_of(replica.server)
             .filter(|process| process.first() >= replica.first())
-            .flat_map(|process| timeline.episodes_of(process, Kind::Sync))
+            .flat_map(|process| timeline.episodes_of(process, EpisodeKind::Sync))
             .find(|sync| sync.last() > self.ready && sync.success().is_some())?;
         let is_from_master = match timeline.directory.source(timeline, sync) {
             Some(server) => server == self.master.server,
@@ -234,7 +236,7 @@ fn find_emptied_replica(analysis: &Analysis<'_>, sync: &Episode) -> Option<Findi
 fn had_writes(timeline: &Timeline<'_>, sync: &Episode) -> bool {
     let replica = timeline.process(sync.first());
     let earlier = timeline
-        .episodes_of(replica, Kind::Sync)
+        .episodes_of(replica, EpisodeKind::Sync)
         .rfind(|it| it.last() < sync.first() && it.find(timeline, "replica.full-sync").is_some());
     let number = |episode: &Episode, ids, capture| {
         timeline.value(episode.find(timeline, ids)?, capture)?.parse::<i64>().ok()
@@ -254,7 +256,7 @@ fn had_writes(timeline: &Timeline<'_>, sync: &Episode) -> bool {
 fn find_empty_promotion(analysis: &Analysis<'_>, won: Line) -> Option<Finding> {
     let timeline = analysis.timeline;
     let replica = timeline.process(won);
-    let syncs = || timeline.episodes_of(replica, Kind::Sync).filter(|it| it.first() < won);
+    let syncs = || timeline.episodes_of(replica, EpisodeKind::Sync).filter(|it| it.first() < won);
     let began = syncs().next()?.first();
     let at_zero = timeline
         .episode(won)?

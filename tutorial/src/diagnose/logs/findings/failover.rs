@@ -6,7 +6,7 @@ use super::{
     cause, no_failover, outages,
 };
 use crate::diagnose::{
-    logs::timeline::{End, Episode, Kind, Line, Loaded, Node, Process, Timeline},
+    logs::timeline::{End, Episode, EpisodeKind, Line, Loaded, Node, Process, Timeline},
     status::State,
 };
 
@@ -297,7 +297,7 @@ fn lost_writes(timeline: &Timeline<'_>, won: Line) -> Option<Line> {
 
 /// Whether an earlier election of the same replica had just failed.
 fn was_late(timeline: &Timeline<'_>, won: Line) -> bool {
-    let mut elections = timeline.episodes_of(timeline.process(won), Kind::Election).rev();
+    let mut elections = timeline.episodes_of(timeline.process(won), EpisodeKind::Election).rev();
     let earlier = elections.find(|it| it.last() < won);
     let first = timeline.episode(won).map_or(won, Episode::first);
     earlier.and_then(Episode::failure).is_some_and(|line| {

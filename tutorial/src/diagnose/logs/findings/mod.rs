@@ -24,7 +24,7 @@ use super::{
     Answer, Sentence,
     render::Renderer,
     rule_set::{RULE_MESSAGES, RULE_SET},
-    timeline::{End, Episode, Kind, Line, Node, Outcome, Process, Timeline},
+    timeline::{End, Episode, EpisodeKind, Line, Node, Outcome, Process, Timeline},
 };
 use crate::diagnose::status::State;
 
@@ -216,7 +216,9 @@ impl<'t> Analysis<'t> {
         // A problem that begins later and lasts to the end of the log is a separate one.
         let is_lasting = |line: Line| {
             let is_open = timeline.episode(line).is_some_and(|it| {
-                it.outcome == Outcome::Open && it.kind == Kind::Outage && Some(it.first()) > to
+                it.outcome == Outcome::Open
+                    && it.kind == EpisodeKind::Outage
+                    && Some(it.first()) > to
             });
             let is_unlinked =
                 || timeline.is(line, "replica.*") && has_no_link(timeline, timeline.process(line));
@@ -315,7 +317,7 @@ pub(super) fn outages<'t>(timeline: &'t Timeline<'t>) -> impl Iterator<Item = &'
     timeline.episodes.iter().filter(|episode| {
         let process = timeline.process(episode.first());
         let before = |ids| timeline.lines(process, ids).any(|line| line < episode.first());
-        episode.kind == Kind::Outage
+        episode.kind == EpisodeKind::Outage
             && episode.first() >= timeline.complete_from
             && (before("serving.ok") || !before("myself.new"))
     })

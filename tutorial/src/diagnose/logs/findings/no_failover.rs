@@ -4,7 +4,7 @@ use std::ops::RangeInclusive;
 
 use super::{Absence, Analysis, Cause, Finding, absence::REACTION_MS};
 use crate::diagnose::{
-    logs::timeline::{End, Kind, Line, Node, Process, Timeline},
+    logs::timeline::{End, EpisodeKind, Line, Node, Process, Timeline},
     status::State,
 };
 
@@ -85,7 +85,7 @@ fn reason(
     end: Line,
 ) -> Option<Cause> {
     let own = |ids| timeline.lines(replica, ids).filter(move |line| (noticed..=end).contains(line));
-    let mut syncs = timeline.episodes_of(replica, Kind::Sync);
+    let mut syncs = timeline.episodes_of(replica, EpisodeKind::Sync);
     let never_synced =
         replica.start.filter(|_| !syncs.any(|it| it.success().is_some_and(|at| at < end)));
     if let Some(line) = own("election.waits.data-age").next() {

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use super::{Analysis, Cause, Finding, has_no_link};
 use crate::diagnose::{
-    logs::timeline::{End, Episode, Kind, Line, Outcome, Timeline},
+    logs::timeline::{End, Episode, EpisodeKind, Line, Outcome, Timeline},
     status::State,
 };
 
@@ -28,8 +28,8 @@ fn latest_loop<'t>(analysis: &Analysis<'t>) -> Option<Vec<&'t Episode>> {
     for sync in &timeline.episodes {
         let process = timeline.process(sync.first());
         let replica = match sync.kind {
-            Kind::Sync if sync.find(timeline, "replica.full-sync").is_some() => None,
-            Kind::ServeSync if sync.find(timeline, "master.sending").is_some() => {
+            EpisodeKind::Sync if sync.find(timeline, "replica.full-sync").is_some() => None,
+            EpisodeKind::ServeSync if sync.find(timeline, "master.sending").is_some() => {
                 // Prefer the replica's own log, if it is present.
                 let address = timeline.value(sync.first(), "who");
                 let node = address.map(|it| timeline.directory.at(it, sync.first()));
@@ -70,7 +70,7 @@ fn find_loop(analysis: &mut Analysis<'_>) {
         return;
     }
     let is_over = match last.kind {
-        Kind::Sync => !has_no_link(timeline, timeline.process(last.first())),
+        EpisodeKind::Sync => !has_no_link(timeline, timeline.process(last.first())),
         _ => last.success().is_some(),
     };
     let replica = match timeline.value(last.first(), "who") {
@@ -133,7 +133,7 @@ fn find_open_slot(analysis: &mut Analysis<'_>) {
     let gap = timeline.all("slot.*").rfind(|&line| timeline.events[line].is_after_gap);
     let open = timeline.episodes.iter().rev().find_map(|episode| {
         let slot = timeline.value(episode.first(), "slot")?;
-        let is_open = episode.kind == Kind::Migration
+        let is_open = episode.kind == EpisodeKind::Migration
             && matches!(episode.outcome, Outcome::Open | Outcome::Interrupted)
             && Some(episode.first()) > gap
             && closed.get(slot).is_none_or(|&line| line < episode.first());

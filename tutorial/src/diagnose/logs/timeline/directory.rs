@@ -6,7 +6,7 @@
 
 use std::collections::BTreeMap;
 
-use super::{Episode, Kind, Line, Process, Timeline};
+use super::{Episode, EpisodeKind, Line, Process, Timeline};
 use crate::diagnose::logs::pattern;
 
 /// The maximum time between a request and its reply in two logs, including clock skew.
@@ -50,7 +50,7 @@ impl<'e> Directory<'e> {
             directory.learn_addresses(timeline, line);
         }
         directory.learn_ports(timeline);
-        for sync in timeline.episodes.iter().filter(|it| it.kind == Kind::Sync) {
+        for sync in timeline.episodes.iter().filter(|it| it.kind == EpisodeKind::Sync) {
             directory.learn_from_sync(timeline, sync);
         }
         directory
@@ -192,7 +192,7 @@ impl<'e> Directory<'e> {
         for server in 0..timeline.servers.len() {
             let processes = || timeline.processes_of(server);
             let logged = processes().flat_map(|it| timeline.lines(it, "server.listening")).next();
-            let name = processes().next().map_or("", |it| &timeline.events[it.first()].who);
+            let name = processes().next().map_or("", |it| &timeline.events[it.first()].server);
             let in_name = name.rsplit(|c: char| !c.is_ascii_digit()).find(|it| it.len() >= 4);
             let port = logged.and_then(|line| timeline.value(line, "port")).or(in_name);
             listeners.entry(port.unwrap_or_default()).or_default().push(server);

@@ -9,7 +9,7 @@ use super::{End, Line, Process, Timeline};
 
 /// The kinds of episode.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(in crate::diagnose::logs) enum Kind {
+pub(in crate::diagnose::logs) enum EpisodeKind {
     /// A replica connects to its master and gets its data.
     Sync,
     /// The same, in the master's log.
@@ -38,15 +38,15 @@ pub(in crate::diagnose::logs) enum Outcome {
 /// The lines of one operation, and its outcome.
 #[derive(Debug)]
 pub(in crate::diagnose::logs) struct Episode {
-    pub kind: Kind,
+    pub kind: EpisodeKind,
     /// Never empty.
     pub lines: Vec<Line>,
     pub outcome: Outcome,
 }
 
 /// The IDs of the lines of one kind of episode.
-struct Pattern {
-    kind: Kind,
+struct EpisodePattern {
+    kind: EpisodeKind,
     /// Events that always begin a new episode.
     starts: &'static str,
     /// Events that begin an episode if none is open.
@@ -59,9 +59,9 @@ struct Pattern {
     key: &'static str,
 }
 
-const PATTERNS: [Pattern; 7] = [
-    Pattern {
-        kind: Kind::Sync,
+const PATTERNS: [EpisodePattern; 7] = [
+    EpisodePattern {
+        kind: EpisodeKind::Sync,
         starts: "replica.connecting",
         steps: "replica.connected|replica.asking|replica.no-history|replica.full-sync\
                 |replica.receiving|replica.loading",
@@ -72,8 +72,8 @@ const PATTERNS: [Pattern; 7] = [
                    |replica.store-failed|replica.aborted|replica.cut-off",
         key: "",
     },
-    Pattern {
-        kind: Kind::ServeSync,
+    EpisodePattern {
+        kind: EpisodeKind::ServeSync,
         starts: "master.asked",
         steps: "sync.full.*|master.sending",
         details: "",
@@ -81,8 +81,8 @@ const PATTERNS: [Pattern; 7] = [
         failures: "master.snapshot-failed|master.transfer-failed",
         key: "who",
     },
-    Pattern {
-        kind: Kind::Election,
+    EpisodePattern {
+        kind: EpisodeKind::Election,
         starts: "manual.asked.*",
         steps: "election.delayed|election.first-in-line|election.votes-asked|election.waits.votes\
                 |manual.offset-heard|manual.caught-up",
@@ -91,8 +91,8 @@ const PATTERNS: [Pattern; 7] = [
         failures: "election.waits.expired|election.hopeless|manual.timed-out",
         key: "",
     },
-    Pattern {
-        kind: Kind::Save,
+    EpisodePattern {
+        kind: EpisodeKind::Save,
         starts: "save.due",
         steps: "save.begun",
         details: "save.error",
@@ -100,8 +100,8 @@ const PATTERNS: [Pattern; 7] = [
         failures: "save.failed|save.no-fork|save.killed",
         key: "",
     },
-    Pattern {
-        kind: Kind::Rewrite,
+    EpisodePattern {
+        kind: EpisodeKind::Rewrite,
         starts: "",
         steps: "aof.rewriting",
         details: "",
@@ -109,8 +109,8 @@ const PATTERNS: [Pattern; 7] = [
         failures: "aof.rewrite-failed",
         key: "",
     },
-    Pattern {
-        kind: Kind::Migration,
+    EpisodePattern {
+        kind: EpisodeKind::Migration,
         starts: "",
         steps: "slot.job-begun|slot.migrating|slot.importing",
         details: "slot.job-step|slot.job-paused",
@@ -118,8 +118,8 @@ const PATTERNS: [Pattern; 7] = [
         failures: "slot.job-failed|slot.job-cancelled|slot.job-broken",
         key: "slot",
     },
-    Pattern {
-        kind: Kind::Outage,
+    EpisodePattern {
+        kind: EpisodeKind::Outage,
         starts: "",
         steps: "serving.fail|serving.minority|serving.uncovered|sentinel.sdown",
         details: "sentinel.odown",
@@ -165,7 +165,7 @@ pub(super) fn find(timeline: &Timeline<'_>) -> Vec<Episode> {
     episodes
 }
 
-impl Pattern {
+impl EpisodePattern {
     fn find(&self, timeline: &Timeline<'_>, process: &Process) -> Vec<Episode> {
         let mut episodes: Vec<Episode> = Vec::new();
         let mut open: BTreeMap<Option<&str>, usize> = BTreeMap::new();
@@ -227,13 +227,16 @@ impl Pattern {
                 | (Outcome::Failed(_), Outcome::Failed(_))
         );
         is_same
-            && last.kind != Kind::Migration
+            && last.kind != EpisodeKind::Migration
             && timeline.ms(line) - timeline.ms(last.last()) <= REPEAT_MS
     }
 
     /// A success alone is not an outage or a migration: every server logs "ok" at startup, and logs
     /// slots that others have moved.
     fn can_begin_with(&self, outcome: Outcome) -> bool {
-        !matches!((self.kind, outcome), (Kind::Outage | Kind::Migration, Outcome::Succeeded(_)))
+        !matches!(
+            (self.kind, outcome),
+            (EpisodeKind::Outage | EpisodeKind::Migration, Outcome::Succeeded(_))
+        )
     }
 }

@@ -10,7 +10,7 @@ mod process;
 use std::ops::RangeInclusive;
 
 pub(super) use directory::{Directory, Node, exactly_one};
-pub(super) use episode::{Episode, Kind, Outcome};
+pub(super) use episode::{Episode, EpisodeKind, Outcome};
 pub(super) use process::{End, Loaded, Process, Server};
 
 use super::{Event, pattern};
@@ -135,7 +135,7 @@ impl<'e> Timeline<'e> {
     pub(super) fn episodes_of<'t>(
         &'t self,
         process: &'t Process,
-        kind: Kind,
+        kind: EpisodeKind,
     ) -> impl DoubleEndedIterator<Item = &'t Episode> {
         process.lines.iter().filter_map(move |&line| {
             self.episode(line).filter(|it| it.kind == kind && it.first() == line)
@@ -180,7 +180,7 @@ impl<'e> Timeline<'e> {
     /// The line that reports the success does not count.
     pub(super) fn had_finished(&self, line: Line, moment: Line) -> bool {
         self.episode(line).is_some_and(|episode| {
-            episode.kind != Kind::Outage
+            episode.kind != EpisodeKind::Outage
                 && matches!(episode.outcome, Outcome::Succeeded(end) if line < end && end < moment)
         })
     }

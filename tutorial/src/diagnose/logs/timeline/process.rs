@@ -164,7 +164,7 @@ pub(super) fn split(events: &[Event]) -> (Vec<Server>, Vec<Process>, Vec<usize>)
     let mut latest: BTreeMap<&str, usize> = BTreeMap::new();
     let mut process_of = Vec::with_capacity(events.len());
     for (line, event) in events.iter().enumerate() {
-        let name = event.who.as_str();
+        let name = event.server.as_str();
         let same_pid = event.pid.and_then(|pid| by_pid.get(&(name, pid))).copied();
         // A process continues after a second one has failed to start in the same folder.
         let continued = same_pid

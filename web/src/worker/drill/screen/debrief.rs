@@ -100,23 +100,23 @@ impl Debrief {
     pub(crate) fn new(debrief: &drill::Debrief, base_url: &str) -> Self {
         let drill = debrief.session.drill();
         let report = RunReport::new(&debrief.session, Some(debrief));
-        let mut reasons = debrief.own.judgement.sentences(drill.words).into_iter();
+        let mut reasons = debrief.outcome.judgement.sentences(drill.messages).into_iter();
         Self {
             outcome: Outcome::new(debrief),
             reason: reasons.next().unwrap_or_default(),
             remarks: reasons.chain(debrief.remarks()).collect(),
             entries: debrief.session.entries().to_vec(),
             priced_lines: priced_lines(debrief),
-            prices_left: debrief.prices_left(),
-            is_complete: debrief.is_whole(),
-            good_impact: debrief.good.findings.impact.say(drill.words),
+            prices_left: debrief.effects_left(),
+            is_complete: debrief.is_complete(),
+            good_impact: debrief.solution_outcome.findings.impact.describe(drill.messages),
             second_fault: drill
                 .story
-                .again
+                .second_fault
                 .clone()
-                .filter(|_| debrief.own.findings.again.is_some()),
+                .filter(|_| debrief.outcome.findings.second_fault.is_some()),
             procedures: drill.story.procedures.clone(),
-            turning_point: debrief.turn(),
+            turning_point: debrief.turning_point(),
             replay: replay_range(debrief),
             has_culprits: !drill.script.culprits.is_empty(),
             is_large_cluster: super::is_large_cluster(drill),
@@ -139,16 +139,16 @@ impl Links {
         let drill = debrief.session.drill();
         let new_run = |variant| address::new_run_fragment(drill.source.clone(), variant);
         let (seed, next_drill) = match &drill.source {
-            Source::Own(_) => (0, None),
+            Source::Pasted(_) => (0, None),
             Source::Folder(id) => (
                 drill.variant.seed.wrapping_add(1),
-                Folder::shelf().into_iter().skip_while(|folder| folder.id != *id).nth(1),
+                Folder::built_in().into_iter().skip_while(|folder| folder.id != *id).nth(1),
             ),
         };
         Self {
-            retry: fragment_before(debrief, debrief.fork()),
+            retry: fragment_before(debrief, debrief.retry_index()),
             restart: new_run(Variant { seed, ..drill.variant.clone() }),
-            other_cause: drill.other_cause().map(new_run),
+            other_cause: drill.next_variant().map(new_run),
             next_drill: next_drill.map(|folder| folder.number().into()),
             lesson: drill.script.explained_in.clone(),
         }
@@ -157,12 +157,12 @@ impl Links {
 
 fn priced_lines(debrief: &drill::Debrief) -> Vec<PricedLine> {
     let priced_line = |(index, entry): (usize, &Entry)| {
-        let price = debrief.prices.iter().find(|price| price.entry == index).map(|price| Price {
-            effects: price.say(debrief.session.drill().words),
-            is_harm: price.is_harm(),
+        let price = debrief.effects.iter().find(|price| price.entry == index).map(|price| Price {
+            effects: price.describe(debrief.session.drill().messages),
+            is_harm: price.is_harmful(),
             retry_fragment: fragment_before(debrief, index),
         });
-        (entry.is_deed || price.is_some()).then(|| PricedLine {
+        (entry.is_change || price.is_some()).then(|| PricedLine {
             at: entry.at,
             step: entry.step.clone(),
             price,
@@ -174,12 +174,15 @@ fn priced_lines(debrief: &drill::Debrief) -> Vec<PricedLine> {
 /// The time around the line that lost writes, or else the whole incident.
 fn replay_range(debrief: &drill::Debrief) -> Range<Instant> {
     let script = &debrief.session.drill().script;
-    let (start, end) = match debrief.turn().filter(|turn| turn.entry.is_some()) {
+    let (start, end) = match debrief.turning_point().filter(|turn| turn.entry.is_some()) {
         Some(turn) => (turn.at, turn.at.plus_ms(LEAD_OUT_MS)),
         None => {
             let mut faults = script.faults.iter().map(|fault| fault.at);
-            let first = faults.find(|at| at.plus_ms(FAULT_AGE_MAX_MS) >= script.open);
-            (first.unwrap_or(script.open).min(script.open), debrief.own.left_at.plus_ms(GRACE_MS))
+            let first = faults.find(|at| at.plus_ms(FAULT_AGE_MAX_MS) >= script.alert_at);
+            (
+                first.unwrap_or(script.alert_at).min(script.alert_at),
+                debrief.outcome.closed_at.plus_ms(GRACE_MS),
+            )
         }
     };
     Instant::from_millis(start.as_millis().saturating_sub(LEAD_IN_MS))..end

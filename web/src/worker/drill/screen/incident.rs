@@ -67,7 +67,7 @@ impl Incident {
             machines: drill.script.machines.clone(),
             suggestions: suggestions(session),
             hints_left: session.hints_left(),
-            has_second_fault: !drill.script.rules.again.is_empty(),
+            has_second_fault: !drill.script.rules.second_fault.is_empty(),
             shows_stage,
             is_stage_paid: is_stage_paid(session),
             is_large_cluster: super::is_large_cluster(drill),
@@ -113,6 +113,6 @@ fn suggestions(session: &DrillSession) -> Vec<Suggestion> {
             };
         Some(Suggestion { word: word.into(), label })
     };
-    let output = session.entries().last().map_or("", |entry| &entry.said);
+    let output = session.entries().last().map_or("", |entry| &entry.output);
     output.lines().filter_map(suggest).take(script.plan.nodes.len() + 2).collect()
 }

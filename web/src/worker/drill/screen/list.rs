@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 use slotscope_tutorial::{
     Lang,
-    drill::{Drill, Folder, Source, Variant, Verdict, of_month},
+    drill::{Drill, Folder, Source, Variant, Verdict, monthly_drill},
 };
 
 use crate::worker::drill::{
@@ -61,7 +61,7 @@ impl DrillList {
         let progress = SavedProgress(&environment.progress);
         let load = |folder| ListedDrill::load(folder, progress, lang);
         Self {
-            drills: Folder::shelf().into_iter().filter_map(load).collect(),
+            drills: Folder::built_in().into_iter().filter_map(load).collect(),
             monthly: MonthlyDrill::load(environment.year_month, lang),
             unfinished: progress.unfinished().map(|(number, run)| UnfinishedRun {
                 number: number.into(),
@@ -89,11 +89,11 @@ impl ListedDrill {
 
 impl MonthlyDrill {
     fn load((year, month): (u16, u8), lang: Lang) -> Option<Self> {
-        let (folder, variant) = of_month(year, month)?;
-        let Drill { source, story, .. } = Drill::read(&folder, &variant, lang).ok()?;
+        let (folder, variant) = monthly_drill(year, month)?;
+        let Drill { source, story, .. } = Drill::load(&folder, &variant, lang).ok()?;
         Some(Self {
             month: format!("{year}-{month:02}"),
-            from: story.from,
+            from: story.sender,
             alert: story.alert,
             fragment: new_run_fragment(source, variant),
         })

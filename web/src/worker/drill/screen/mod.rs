@@ -38,7 +38,7 @@ pub fn step_label(step: &Step, messages: Messages) -> String {
     match step {
         Step::Line(line) => line.clone(),
         Step::Wait(ms) => messages.count("waited", ms / 1000),
-        Step::Hint => messages.say("asked"),
-        Step::Stage => messages.say("looked"),
+        Step::Hint => messages.text("asked"),
+        Step::Stage => messages.text("looked"),
     }
 }

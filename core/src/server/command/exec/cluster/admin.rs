@@ -67,7 +67,7 @@ pub(crate) fn replicate(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
             .reply
             .error("ERR To set a master the node must be empty and without assigned slots.");
     }
-    follow::follow(&mut ctx.with(call.cluster), master, Cause::Told);
+    follow::follow(&mut ctx.with(call.cluster), master, Cause::Command);
     ok_after_save(call);
 }
 
@@ -103,8 +103,8 @@ pub(crate) fn failover(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
     if mode == ManualMode::Default && unreachable {
         return call.reply.error("ERR Master is down or failed, please use CLUSTER FAILOVER FORCE");
     }
-    manual::ask(&mut ctx.with(call.cluster), at, mode);
-    log_wording::name_asker(&mut ctx.with(call.cluster), call.client);
+    manual::request(&mut ctx.with(call.cluster), at, mode);
+    log_wording::add_requester(&mut ctx.with(call.cluster), call.client);
     call.reply.ok();
     call.outcome = crate::server::command::Outcome::AfterPersist;
 }
@@ -209,7 +209,7 @@ pub(crate) fn reset(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
     call.cluster.owners.migrating.clear();
     call.cluster.owners.importing.clear();
     call.cluster.unassign_all(PeerIdx::ME);
-    for at in call.cluster.peers.other_places() {
+    for at in call.cluster.peers.other_indices() {
         forgetting::drop_peer(&mut ctx.with(call.cluster), at);
     }
     if hard {

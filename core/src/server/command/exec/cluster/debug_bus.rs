@@ -13,7 +13,7 @@ pub(in crate::server::command::exec) fn drop_packet_filter(_: &mut Ctx<'_>, call
     let Some(number) = parse_i64(arg_at(call, 2)) else {
         return call.reply.error("ERR value is not an integer or out of range");
     };
-    call.cluster.deaf_to = u16::try_from(number).ok().and_then(Kind::from_number);
+    call.cluster.drop_filter = u16::try_from(number).ok().and_then(Kind::from_number);
     call.reply.ok();
 }
 
@@ -34,8 +34,8 @@ pub(in crate::server::command::exec) fn kill_links(ctx: &mut Ctx<'_>, call: &mut
     if all || is(b"to") {
         let link = call.cluster.peers.get(at).and_then(|peer| peer.link.id());
         if let Some(link) = link {
-            call.cluster.links.gone(link);
-            ping::unlinked(&mut ctx.with(call.cluster), at, false);
+            call.cluster.links.remove(link);
+            ping::on_link_down(&mut ctx.with(call.cluster), at, false);
             closed.push(link);
         }
     }

@@ -55,7 +55,7 @@ fn arg_at<'a>(call: &Call<'a>, n: usize) -> &'a [u8] {
 fn find_node(cluster: &ClusterState, id: &[u8]) -> Option<PeerIdx> {
     let peers = &cluster.peers;
     let at = NodeId::from_bytes(id).and_then(|id| peers.find(id))?;
-    peers.get(at).is_some_and(Peer::is_introduced).then_some(at)
+    peers.get(at).is_some_and(Peer::is_handshake_done).then_some(at)
 }
 
 /// Parses argument `n` as a known node, or replies `ERR Unknown node <id>`.

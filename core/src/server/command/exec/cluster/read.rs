@@ -138,7 +138,8 @@ pub(crate) fn info(_: &mut Ctx<'_>, call: &mut Call<'_>) {
     }
     debug_assert!(assigned <= u32::from(SLOTS), "a slot has one owner");
     let state = if cluster.serves() { "ok" } else { "fail" };
-    let me = cluster.peers.get(PeerIdx::ME).map(|me| cluster.shown_epoch(me)).unwrap_or_default();
+    let me =
+        cluster.peers.get(PeerIdx::ME).map(|me| cluster.advertised_epoch(me)).unwrap_or_default();
     let mut text = String::new();
     // Writing to a String cannot fail.
     let _ = write!(

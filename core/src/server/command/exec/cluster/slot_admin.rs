@@ -130,7 +130,7 @@ pub(crate) fn setslot(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
     if !call.cluster.is_master() {
         return call.reply.error(REPLICA);
     }
-    if let Some(job) = ctx.state.jobs.open.first() {
+    if let Some(job) = ctx.state.jobs.active.first() {
         let operation = if job.is_export { "export" } else { "import" };
         return call.reply.error_fmt(format_args!("ERR Slot {operation} in progress."));
     }
@@ -153,7 +153,7 @@ pub(crate) fn setslot(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
         }
     };
     let has_keys = ctx.state.store.count_in_slot(slot) > 0;
-    let Err(reason) = slot_orders::obey(&mut ctx.with(call.cluster), slot, order, has_keys) else {
+    let Err(reason) = slot_orders::apply(&mut ctx.with(call.cluster), slot, order, has_keys) else {
         return ok_after_save(call);
     };
     let (reply, name) = (&mut *call.reply, String::from_utf8_lossy(name));

@@ -52,8 +52,8 @@ pub(crate) fn getslotmigrations(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
         return;
     }
     let (jobs, me, reply) = (&ctx.state.jobs, call.cluster.my_id(), &mut *call.reply);
-    reply.array(jobs.open.len() + jobs.finished.len());
-    for job in jobs.open.iter().rev().chain(jobs.finished.iter().rev()) {
+    reply.array(jobs.active.len() + jobs.finished.len());
+    for job in jobs.active.iter().rev().chain(jobs.finished.iter().rev()) {
         let (operation, ranges) =
             (if job.is_export { "EXPORT" } else { "IMPORT" }, job.format_ranges('-'));
         let mut fields = alloc::vec!["name", job.name.as_str(), "operation", operation];

@@ -82,8 +82,11 @@ fn node_entry(ctx: &Ctx<'_>, reply: &mut ReplyBuf, peer: &Peer) {
 /// `CLUSTER SHARDS`: each master with its slots and replicas.
 pub(crate) fn shards(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
     let cluster = &*call.cluster;
-    let masters: Vec<(PeerIdx, &Peer)> =
-        cluster.peers.iter().filter(|(_, peer)| peer.is_master() && peer.is_introduced()).collect();
+    let masters: Vec<(PeerIdx, &Peer)> = cluster
+        .peers
+        .iter()
+        .filter(|(_, peer)| peer.is_master() && peer.is_handshake_done())
+        .collect();
     call.reply.array(masters.len());
     for (master, peer) in masters {
         call.reply.map(2);

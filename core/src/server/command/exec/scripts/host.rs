@@ -184,7 +184,7 @@ impl<'h, 'c> Host<'h, 'c> {
 impl ScriptHost for Host<'_, '_> {
     fn call(&mut self, args: &[&[u8]], protocol: Protocol) -> Result<&[u8], String> {
         let mut scratch = Vec::new();
-        let canonical = self.ctx.state.config.renamed.usual(args, &mut scratch);
+        let canonical = self.ctx.state.config.renamed.resolve_args(args, &mut scratch);
         let found = canonical.map_or(Err(table::Unknown::Command), table::lookup);
         let args = canonical.unwrap_or(args);
         let checked = match found {
@@ -219,7 +219,9 @@ impl ScriptHost for Host<'_, '_> {
     fn may(&mut self, args: &[&[u8]]) -> Option<bool> {
         // There is one user, who may do anything.
         let mut scratch = Vec::new();
-        table::lookup(self.ctx.state.config.renamed.usual(args, &mut scratch)?).ok().map(|_| true)
+        table::lookup(self.ctx.state.config.renamed.resolve_args(args, &mut scratch)?)
+            .ok()
+            .map(|_| true)
     }
 
     fn log(&mut self, level: Level, line: &[u8]) {
@@ -229,7 +231,7 @@ impl ScriptHost for Host<'_, '_> {
     fn while_busy(&mut self, client: ClientId, args: &[&[u8]]) -> WhileBusy {
         let state = &mut *self.ctx.state;
         let mut scratch = Vec::new();
-        let Some(args) = state.config.renamed.usual(args, &mut scratch) else {
+        let Some(args) = state.config.renamed.resolve_args(args, &mut scratch) else {
             return WhileBusy::Later;
         };
         let needs_auth = !state.config.requirepass.is_empty();

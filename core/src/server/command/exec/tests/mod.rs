@@ -23,7 +23,7 @@ use crate::{
     rng::{Rng, Seed},
     server::{
         Ctx,
-        command::{Outcome, apply, execute, known},
+        command::{Outcome, apply, execute, resolve},
         resp::ReplyBuf,
         session::Session,
         state::ServerState,
@@ -48,7 +48,7 @@ struct Fixture {
 impl Fixture {
     fn new(config: Config) -> Self {
         let mut rng = Rng::new(Seed::from_u64(1));
-        let mut cluster = ClusterState::alone(NodeId::random(&mut rng), Instant::ZERO);
+        let mut cluster = ClusterState::new(NodeId::random(&mut rng), Instant::ZERO);
         cluster.serving.last.ok = true;
         if config.cluster_enabled {
             for slot in Slot::all() {
@@ -120,7 +120,7 @@ impl Fixture {
         let args = split(line);
         let args: Vec<&[u8]> = args.iter().map(Vec::as_slice).collect();
         let ctx = &mut Ctx { now: self.now(), state: &mut self.state, out: &mut self.out };
-        known(&args).and_then(|command| apply(ctx, &mut self.cluster, command, &args)).is_ok()
+        resolve(&args).and_then(|command| apply(ctx, &mut self.cluster, command, &args)).is_ok()
     }
 
     /// The commands propagated since the last call.

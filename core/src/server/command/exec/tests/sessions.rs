@@ -231,8 +231,8 @@ fn losing_a_slot_unsubscribes_its_shard_channels() {
     fixture.take_pushes();
     fixture.cluster.assign(key_slot(b"a"), other.unwrap());
     let mut ctx = Ctx { now: fixture.now(), state: &mut fixture.state, out: &mut fixture.out };
-    let lost = core::mem::take(&mut fixture.cluster.lost);
-    crate::server::rules::publish::slots_lost(&mut ctx, &lost);
+    let lost = core::mem::take(&mut fixture.cluster.lost_slots);
+    crate::server::rules::publish::unsubscribe_slots(&mut ctx, &lost);
     assert_eq!(
         fixture.take_pushes(),
         ["8 [\"sunsubscribe\" \"{a}1\" :1]", "8 [\"sunsubscribe\" \"{a}2\" :0]"]
@@ -321,7 +321,7 @@ fn timeout_unblock_and_slot_loss_end_blocking() {
     assert_eq!(fixture.state.blocked.deadline(), due, "rounded up to milliseconds");
     fixture.ms = 11;
     let now = fixture.now();
-    crate::server::command::end_waits(&mut Ctx {
+    crate::server::command::expire_blocked_clients(&mut Ctx {
         now,
         state: &mut fixture.state,
         out: &mut fixture.out,
@@ -334,7 +334,7 @@ fn timeout_unblock_and_slot_loss_end_blocking() {
     );
     fixture.cluster.unassign(key_slot(b"b"));
     let ctx = &mut Ctx { now, state: &mut fixture.state, out: &mut fixture.out };
-    crate::server::command::send_away(ctx, &fixture.cluster);
+    crate::server::command::redirect_blocked_clients(ctx, &fixture.cluster);
     assert_eq!(
         take_replies(&mut fixture),
         ["11 -CLUSTERDOWN Hash slot not served", "12 -CLUSTERDOWN Hash slot not served"]
@@ -342,7 +342,7 @@ fn timeout_unblock_and_slot_loss_end_blocking() {
     assert_eq!(fixture.execute_as(8, "BLPOP a 0"), "");
     fixture.cluster.serving.last.ok = false;
     let ctx = &mut Ctx { now, state: &mut fixture.state, out: &mut fixture.out };
-    crate::server::command::send_away(ctx, &fixture.cluster);
+    crate::server::command::redirect_blocked_clients(ctx, &fixture.cluster);
     assert_eq!(take_replies(&mut fixture), ["8 -CLUSTERDOWN The cluster is down"]);
 }
 

@@ -11,20 +11,20 @@ use crate::worker::WorkerError;
 
 /// A message for the terminal.
 #[derive(Clone, Debug)]
-pub enum TypingMsg {
+pub enum TerminalMsg {
     /// The reader has entered a line.
-    Entered(String),
+    Submit(String),
     /// The worker has answered, or failed.
-    Replied(Result<LineResult, WorkerError>),
+    Response(Result<LineResult, WorkerError>),
 }
 
 /// The state of the terminal.
 #[derive(Debug, Default)]
-pub struct Typing {
+pub struct LessonTerminal {
     /// Why the last line has no output.
     pub failure: Option<WorkerError>,
     /// The output of each line, with the index of the stop that it led to.
-    said: Vec<(usize, String)>,
+    output: Vec<(usize, String)>,
     /// The last prompt, and the run to which it belongs.
     prompt: Option<((usize, usize), String)>,
     /// While the worker runs a line: the number of stops that the lesson had when the line was
@@ -35,7 +35,7 @@ pub struct Typing {
     cursor: HistoryCursor,
 }
 
-impl Typing {
+impl LessonTerminal {
     /// Whether a line waits for its answer.
     #[must_use]
     pub const fn is_busy(&self) -> bool {
@@ -49,8 +49,8 @@ impl Typing {
     }
 
     /// Forgets the shell and any pending lines, so that the worker can be terminated.
-    pub(super) fn leave(&mut self) {
-        *self = Self { said: core::mem::take(&mut self.said), ..Self::default() };
+    pub(super) fn reset_shell(&mut self) {
+        *self = Self { output: core::mem::take(&mut self.output), ..Self::default() };
     }
 
     /// The prompt; `None` before the first line of this run.
@@ -58,32 +58,32 @@ impl Typing {
     pub fn prompt(&self, player: &Player) -> Option<&str> {
         self.prompt
             .as_ref()
-            .filter(|(bench, _)| *bench == player.bench())
+            .filter(|(bench, _)| *bench == player.shell_session_key())
             .map(|(_, prompt)| prompt.as_str())
     }
 
     /// The output of the line that led to this stop.
     #[must_use]
-    pub fn said(&self, stop: usize) -> &str {
-        self.said.iter().rfind(|(at, _)| *at == stop).map_or("", |(_, said)| said)
+    pub fn output(&self, stop: usize) -> &str {
+        self.output.iter().rfind(|(at, _)| *at == stop).map_or("", |(_, said)| said)
     }
 }
 
 impl Page {
     /// Moves through the history, which includes the commands of buttons.
     pub fn recall_line(&mut self, direction: Recall) -> String {
-        let typed = self.lesson.player.as_ref().map(Player::typed).unwrap_or_default();
-        self.lesson.typing.cursor.recall(&typed, direction)
+        let typed = self.lesson.player.as_ref().map(Player::shell_lines).unwrap_or_default();
+        self.lesson.terminal.cursor.recall(&typed, direction)
     }
 
-    pub(super) fn in_terminal(&mut self, msg: TypingMsg) -> Vec<Cmd> {
+    pub(super) fn update_terminal(&mut self, msg: TerminalMsg) -> Vec<Cmd> {
         let mut cmds = Vec::new();
         match msg {
-            TypingMsg::Entered(line) => self.lesson.typing.queue.push(line),
-            TypingMsg::Replied(response) => cmds = self.apply_line_result(response),
+            TerminalMsg::Submit(line) => self.lesson.terminal.queue.push(line),
+            TerminalMsg::Response(response) => cmds = self.apply_line_result(response),
         }
-        while !self.lesson.typing.is_busy() && !self.lesson.typing.queue.is_empty() {
-            let line = self.lesson.typing.queue.remove(0);
+        while !self.lesson.terminal.is_busy() && !self.lesson.terminal.queue.is_empty() {
+            let line = self.lesson.terminal.queue.remove(0);
             cmds.extend(self.send_line(&line));
         }
         cmds
@@ -91,28 +91,28 @@ impl Page {
 
     fn send_line(&mut self, line: &str) -> Option<Cmd> {
         // Typing skips a running animation.
-        self.arrive();
-        let (now, looks_back) = (self.run.sim.now(), self.lesson.looks_back());
+        self.finish_animation();
+        let (now, looks_back) = (self.run.sim.now(), self.lesson.is_reviewing());
         let player =
-            self.lesson.player.as_mut().filter(|player| player.takes_lines() && !looks_back)?;
-        let typing = &mut self.lesson.typing;
+            self.lesson.player.as_mut().filter(|player| player.accepts_lines() && !looks_back)?;
+        let typing = &mut self.lesson.terminal;
         let prompt = typing.prompt(player);
         // An empty line or Ctrl-C means nothing at the shell's own prompt.
         if prompt.is_none_or(|prompt| prompt == "$") && matches!(line.trim(), "" | "^C") {
             return None;
         }
-        if player.screen(player.last()).clock.runs {
+        if player.screen(player.current_stop()).plan.keeps_running {
             player.catch_up(now);
         }
-        let attempt = player.attempt(line, self.settings.lang, prompt.is_none());
+        let attempt = player.line_request(line, self.settings.lang, prompt.is_none());
         (typing.pending_at_stop, typing.failure) = (Some(player.stops().len()), None);
         typing.cursor = HistoryCursor::default();
-        self.play.playing = false;
+        self.playback.playing = false;
         Some(Cmd::RunLine(Box::new(attempt)))
     }
 
     fn apply_line_result(&mut self, response: Result<LineResult, WorkerError>) -> Vec<Cmd> {
-        let typing = &mut self.lesson.typing;
+        let typing = &mut self.lesson.terminal;
         let (pending_at_stop, player) =
             (typing.pending_at_stop.take(), self.lesson.player.as_ref());
         // If a button was pressed in the meantime, the result no longer applies.
@@ -122,11 +122,11 @@ impl Page {
             return Vec::new();
         };
         match response {
-            Ok(LineResult { keyed, said, prompt }) => {
-                typing.said.push((player.stops().len(), said));
-                typing.prompt = Some((player.bench(), prompt));
+            Ok(LineResult { typed: keyed, output: said, prompt }) => {
+                typing.output.push((player.stops().len(), said));
+                typing.prompt = Some((player.shell_session_key(), prompt));
                 self.lesson.shown = player.stops().len() - 1;
-                self.lesson.motion = None;
+                self.lesson.transition = None;
                 self.press(&Press::Line(keyed))
             }
             Err(error) => {
@@ -148,21 +148,21 @@ mod tests {
 
     fn at_task() -> Page {
         let mut page = at_lesson("05", None);
-        page.update(Msg::Went("#/learn/05?at=turn".into()));
+        page.update(Msg::UrlChanged("#/learn/05?at=turn".into()));
         page
     }
 
     fn enter(page: &mut Page, line: &str) -> Vec<Cmd> {
-        page.update(Msg::Typing(TypingMsg::Entered(line.into())))
+        page.update(Msg::Terminal(TerminalMsg::Submit(line.into())))
     }
 
     /// Runs jobs until none is left.
     fn serve(page: &mut Page, shell: &mut WorkerState, mut cmds: Vec<Cmd>) {
         while let Some(Cmd::RunLine(job)) = cmds.pop() {
             let result = shell.run(*job).unwrap();
-            cmds = page.update(Msg::Typing(TypingMsg::Replied(Ok(result))));
+            cmds = page.update(Msg::Terminal(TerminalMsg::Response(Ok(result))));
         }
-        page.update(Msg::Lesson(LessonMsg::Skipped));
+        page.update(Msg::Lesson(LessonMsg::SkipAnimation));
     }
 
     fn is_met(page: &Page) -> bool {
@@ -181,13 +181,13 @@ mod tests {
             assert_eq!(enter(&mut page, line), []);
         }
         serve(&mut page, &mut shell, first);
-        assert_eq!((page.lesson.typing.said(page.lesson.shown), is_met(&page)), ("OK", false));
+        assert_eq!((page.lesson.terminal.output(page.lesson.shown), is_met(&page)), ("OK", false));
         let last = "for p in 7002 7000; do redis-cli -p $p CLUSTER SETSLOT 866 NODE $TO; done";
         let cmds = enter(&mut page, last);
         serve(&mut page, &mut shell, cmds);
         assert!(is_met(&page));
         assert_eq!(page.recall_line(Recall::Earlier), last);
-        let again = at_lesson("05", Some(page.lesson.progress().written()));
+        let again = at_lesson("05", Some(page.lesson.progress().encode()));
         assert_eq!((again.now(), again.run.picture.digest), (page.now(), page.run.picture.digest));
     }
 
@@ -206,14 +206,14 @@ mod tests {
     fn a_late_answer_or_a_failure_changes_nothing() {
         let (mut page, mut shell) = (at_task(), WorkerState::default());
         let late = enter(&mut page, "kill -9 7000");
-        press(&mut page, Press::On);
+        press(&mut page, Press::Next);
         let way = page.lesson.progress();
         serve(&mut page, &mut shell, late);
         assert_eq!(page.lesson.progress(), way);
         let mut page = at_task();
         enter(&mut page, "kill -9 7000");
-        assert_eq!(page.update(Msg::Typing(TypingMsg::Replied(Err(WorkerError::Load)))), []);
-        assert_eq!(page.lesson.typing.failure, Some(WorkerError::Load));
+        assert_eq!(page.update(Msg::Terminal(TerminalMsg::Response(Err(WorkerError::Load)))), []);
+        assert_eq!(page.lesson.terminal.failure, Some(WorkerError::Load));
         assert!(matches!(enter(&mut page, "help")[..], [Cmd::RunLine(_)]));
     }
 }

@@ -16,7 +16,7 @@ pub enum QuickAction {
     /// Make room on its full disk.
     FreeDisk,
     /// Start or cancel choosing the sides of a partition.
-    Wall,
+    Partition,
     /// Cut or restore the link to the node that is selected next.
     Link,
     /// End the partition and restore all links.
@@ -24,13 +24,13 @@ pub enum QuickAction {
     /// Create a cluster from nodes that have no peers.
     Create,
     /// Rebalance the slots.
-    Balance,
+    Rebalance,
     /// Kill and restart all nodes.
     RestartAll,
     /// Remove a node that is not in any cluster.
-    SwitchOff,
+    Remove,
     /// Stop the application that was started last.
-    EndProgram,
+    StopApp,
     /// Undo the last action.
     Undo,
     /// Redo the action that was undone.
@@ -54,9 +54,9 @@ pub enum Tool {
     #[default]
     None,
     /// An action for the node that is clicked next.
-    Aim(QuickAction),
+    PickNode(QuickAction),
     /// A partition, with the side of each node.
-    Wall(Vec<Side>),
+    Partition(Vec<Side>),
     /// A link that starts at this node.
     Link(HostIdx),
 }
@@ -65,7 +65,7 @@ impl Tool {
     /// The nodes on the near and on the far side of the partition; `None` while a side is empty.
     #[must_use]
     pub fn groups(&self) -> Option<Vec<Vec<HostIdx>>> {
-        let Self::Wall(sides) = self else { return None };
+        let Self::Partition(sides) = self else { return None };
         let side = |wanted: Side| -> Vec<HostIdx> {
             let with = sides.iter().enumerate().filter(|(_, s)| **s == wanted);
             with.map(|(n, _)| crate::source::picture::host(n)).collect()
@@ -110,7 +110,8 @@ pub fn command_for(action: &Action, picture: &Picture) -> Option<String> {
         Action::Fix => format!("redis-cli --cluster fix 127.0.0.1:{}", port(&HostIdx(0))),
         Action::Leave(h, ..) => format!("redis-cli --cluster del-node 127.0.0.1:{} …", port(h)),
         Action::Command(h, args) => {
-            let args: Vec<String> = args.iter().map(|word| spelt_out(picture, word)).collect();
+            let args: Vec<String> =
+                args.iter().map(|word| expand_node_ref(picture, word)).collect();
             format!("redis-cli -p {} {}", port(h), args.join(" "))
         }
         Action::Add(port) => {
@@ -137,7 +138,7 @@ pub fn command_for(action: &Action, picture: &Picture) -> Option<String> {
 
 /// Expands a reference such as `@n2` to the ID of that node. Other words are unchanged.
 #[must_use]
-pub fn spelt_out(picture: &Picture, word: &str) -> String {
+pub fn expand_node_ref(picture: &Picture, word: &str) -> String {
     let host = word.strip_prefix("@n").and_then(|n| n.parse().ok()).map(HostIdx);
     let id = host.and_then(|host| id_of(picture, host));
     id.map_or_else(|| word.into(), |id| id.to_string())

@@ -24,7 +24,7 @@ use crate::{
 };
 
 /// Far beyond what anything here takes.
-pub const PATIENCE: Duration = Duration::from_secs(120);
+pub const TIMEOUT: Duration = Duration::from_secs(120);
 /// The first master owns the slots below this one, and the second the rest.
 pub const BORDER: u16 = 16_000;
 
@@ -49,7 +49,7 @@ pub fn node(make: ServerKind, parent: &Path, directives: &[&str]) -> Server {
 /// The server's node ID.
 #[must_use]
 pub fn id(server: &Server) -> String {
-    Wire::open(server.port).ask(&["CLUSTER", "MYID"])
+    Wire::open(server.port).query(&["CLUSTER", "MYID"])
 }
 
 /// Makes a cluster of masters. The first two share the slots, and each further one takes one from the end.
@@ -63,10 +63,10 @@ pub fn join(servers: &[&Server]) {
             .unwrap_or((last + n - 1, last + n - 1));
         let mut wire = Wire::open(server.port);
         assert_eq!(
-            wire.ask(&["CLUSTER", "ADDSLOTSRANGE", &from.to_string(), &to.to_string()]),
+            wire.query(&["CLUSTER", "ADDSLOTSRANGE", &from.to_string(), &to.to_string()]),
             "+OK"
         );
-        assert_eq!(wire.ask(&["CLUSTER", "SET-CONFIG-EPOCH", &(n + 1).to_string()]), "+OK");
+        assert_eq!(wire.query(&["CLUSTER", "SET-CONFIG-EPOCH", &(n + 1).to_string()]), "+OK");
     }
     for server in &servers[1..] {
         meet(servers[0], server);
@@ -77,14 +77,14 @@ pub fn join(servers: &[&Server]) {
 /// Introduces two nodes.
 pub fn meet(one: &Server, other: &Server) {
     let port = other.port.to_string();
-    assert_eq!(Wire::open(one.port).ask(&["CLUSTER", "MEET", "127.0.0.1", &port]), "+OK");
+    assert_eq!(Wire::open(one.port).query(&["CLUSTER", "MEET", "127.0.0.1", &port]), "+OK");
 }
 
 /// Waits until they know each other, and serve.
 pub fn await_known(servers: &[&Server]) {
-    wait_for("the nodes know each other and serve", PATIENCE, || {
+    wait_for("the nodes know each other and serve", TIMEOUT, || {
         let is_ready = |server: &&Server| {
-            let known = nodes(server).iter().filter(|line| !line.is("handshake")).count();
+            let known = nodes(server).iter().filter(|line| !line.has_flag("handshake")).count();
             known >= servers.len() && server.cli(&["CLUSTER", "INFO"]).contains("cluster_state:ok")
         };
         servers.iter().all(is_ready).then_some(())
@@ -96,30 +96,38 @@ pub fn fill(port: u16, slots: RangeInclusive<u16>, each: u32) {
     let mut wire = Wire::open(port);
     for slot in slots {
         (0..each)
-            .for_each(|n| wire.say(&["SET", &key(slot, n), "a value of thirty-two characters"]));
+            .for_each(|n| wire.queue(&["SET", &key(slot, n), "a value of thirty-two characters"]));
         wire.send().unwrap();
-        (0..each).for_each(|_| assert_eq!(wire.answer().unwrap(), "+OK"));
+        (0..each).for_each(|_| assert_eq!(wire.read_reply().unwrap(), "+OK"));
     }
 }
 
 /// Sends `CLUSTER MIGRATESLOTS` and returns the reply.
 #[must_use]
-pub fn order(from: &Server, to: &str, slots: &RangeInclusive<u16>) -> String {
+pub fn start_migration(from: &Server, to: &str, slots: &RangeInclusive<u16>) -> String {
     let (first, last) = (slots.start().to_string(), slots.end().to_string());
-    Wire::open(from.port).ask(&["CLUSTER", "MIGRATESLOTS", "SLOTSRANGE", &first, &last, "NODE", to])
+    Wire::open(from.port).query(&[
+        "CLUSTER",
+        "MIGRATESLOTS",
+        "SLOTSRANGE",
+        &first,
+        &last,
+        "NODE",
+        to,
+    ])
 }
 
 /// State and message of a server's newest job.
 #[must_use]
 pub fn job(server: &Server) -> Option<(String, String)> {
-    let all = Wire::open(server.port).ask(&["CLUSTER", "GETSLOTMIGRATIONS"]);
+    let all = Wire::open(server.port).query(&["CLUSTER", "GETSLOTMIGRATIONS"]);
     let field = |name| all.lines().skip_while(|line| *line != name).nth(1).map(str::to_owned);
     field("state").zip(field("message"))
 }
 
 /// Waits until a server's newest job is in that state; its message.
 pub fn await_state(server: &Server, state: &str) -> String {
-    wait_for(&format!("the job of {} is {state}", server.port), PATIENCE, || {
+    wait_for(&format!("the job of {} is {state}", server.port), TIMEOUT, || {
         let (now, message) = job(server)?;
         let has_ended = ["success", "failed", "cancelled"].contains(&now.as_str());
         assert!(now == state || !has_ended, "{}: {now}, not {state}: {message}", server.port);
@@ -128,8 +136,8 @@ pub fn await_state(server: &Server, state: &str) -> String {
 }
 
 /// Migrates slots atomically, and waits until that is done.
-pub fn at_once(from: &Server, to: &Server, slots: &RangeInclusive<u16>) {
-    assert_eq!(order(from, &id(to), slots), "+OK");
+pub fn migrate_atomically(from: &Server, to: &Server, slots: &RangeInclusive<u16>) {
+    assert_eq!(start_migration(from, &id(to), slots), "+OK");
     await_state(from, "success");
 }
 
@@ -137,10 +145,10 @@ pub fn at_once(from: &Server, to: &Server, slots: &RangeInclusive<u16>) {
 #[derive(Debug, Default)]
 pub struct WriterReport {
     /// The number of acknowledged increments of each counter.
-    pub raised: BTreeMap<String, u64>,
+    pub increments: BTreeMap<String, u64>,
     /// The number of errors, by error code. `WRONG` counts replies that skipped or repeated a
     /// value.
-    pub refusals: BTreeMap<String, u64>,
+    pub errors: BTreeMap<String, u64>,
     /// The longest time from a write to its answer, with redirections.
     pub longest: Duration,
 }
@@ -183,7 +191,7 @@ impl Writer {
     /// Waits for `more` further replies.
     pub fn await_writes(&self, more: u64) {
         let wanted = self.tries.load(Ordering::Relaxed) + more;
-        wait_for("the writer gets answers", PATIENCE, || {
+        wait_for("the writer gets answers", TIMEOUT, || {
             assert!(!self.thread.is_finished(), "the writer has ended");
             (self.tries.load(Ordering::Relaxed) >= wanted).then_some(())
         });
@@ -203,19 +211,19 @@ impl WriterReport {
         loop {
             let wire = wires.entry(port).or_insert_with(|| Wire::open(port));
             if needs_asking {
-                wire.ask(&["ASKING"]);
+                wire.query(&["ASKING"]);
             }
-            let answer = wire.ask(&["INCR", key]);
+            let answer = wire.query(&["INCR", key]);
             if let Some(number) = answer.strip_prefix(':') {
-                let raised = self.raised.entry(key.to_owned()).or_default();
+                let raised = self.increments.entry(key.to_owned()).or_default();
                 *raised += 1;
                 if number != raised.to_string() {
-                    *self.refusals.entry("WRONG".into()).or_default() += 1;
+                    *self.errors.entry("WRONG".into()).or_default() += 1;
                 }
                 return;
             }
             let code = answer[1..].split(' ').next().unwrap_or_default();
-            *self.refusals.entry(code.to_owned()).or_default() += 1;
+            *self.errors.entry(code.to_owned()).or_default() += 1;
             let ("MOVED" | "ASK") = code else { return };
             port = answer.rsplit(':').next().unwrap().parse().unwrap();
             needs_asking = code == "ASK";
@@ -229,13 +237,13 @@ impl WriterReport {
     /// errors occurred.
     pub fn assert_kept(&self, port: u16, allowed: &[&str]) {
         assert!(
-            self.refusals.keys().all(|code| allowed.contains(&code.as_str())),
+            self.errors.keys().all(|code| allowed.contains(&code.as_str())),
             "{:?}",
-            self.refusals
+            self.errors
         );
         let mut wire = Wire::open(port);
-        for (key, raised) in &self.raised {
-            assert_eq!(wire.ask(&["GET", key]), raised.to_string(), "{key}");
+        for (key, raised) in &self.increments {
+            assert_eq!(wire.query(&["GET", key]), raised.to_string(), "{key}");
         }
     }
 }

@@ -4,45 +4,45 @@ use slotscope_tutorial::{Screen as Step, Stop};
 use yew::prelude::*;
 
 use super::{ViewContext, prose::spans, terminal};
-use crate::{i18n::seconds, t};
+use crate::{i18n::format_seconds, t};
 
 /// Renders the screen's commands, which go below the headline.
 pub(super) fn command(step: &Step) -> Html {
     let lines = step.command.iter().map(|line| {
         let (first, rest) = line.split_once(' ').unwrap_or((line, ""));
-        html! { <>{ first.to_owned() }{ for rest.split(' ').map(terminal::whole) }{ "\n" }</> }
+        html! { <>{ first.to_owned() }{ for rest.split(' ').map(terminal::unbreakable_arg) }{ "\n" }</> }
     });
     html! { if !step.command.is_empty() { <pre class="command"><code>{ for lines }</code></pre> } }
 }
 
 /// Renders the model's limitations, which the last screen lists.
-pub(super) fn leaves_out(s: ViewContext<'_>, step: &Step, stop: &Stop) -> Html {
-    if step.leaves_out.is_empty() {
+pub(super) fn limitations(cx: ViewContext<'_>, step: &Step, stop: &Stop) -> Html {
+    if step.simplifications.is_empty() {
         return Html::default();
     }
-    html! { <p class="left-out">{ spans(s, stop, &step.leaves_out) }</p> }
+    html! { <p class="left-out">{ spans(cx, stop, &step.simplifications) }</p> }
 }
 
 /// Renders one row per event: its time since the first event, and a bar for the time since the
 /// previous one.
-pub(super) fn beats(s: ViewContext<'_>, step: &Step, stop: &Stop) -> Html {
-    let at = |ask: &String| stop.number(ask).and_then(|value| value.parse::<u32>().ok());
-    let times: Vec<u32> = step.beats.iter().filter_map(|beat| at(&beat.ask)).collect();
+pub(super) fn event_timeline(cx: ViewContext<'_>, step: &Step, stop: &Stop) -> Html {
+    let at = |ask: &String| stop.value(ask).and_then(|value| value.parse::<u32>().ok());
+    let times: Vec<u32> = step.timeline.iter().filter_map(|beat| at(&beat.query)).collect();
     // Show nothing unless all the events occurred in this run.
     let Some((first, last)) = times.first().zip(times.last()) else { return Html::default() };
-    if times.len() < step.beats.len() || last <= first {
+    if times.len() < step.timeline.len() || last <= first {
         return Html::default();
     }
     let percent = |ms: u32| f64::from(ms) / f64::from(last - first) * 100.0;
     let mut before = *first;
-    let rows = step.beats.iter().zip(&times).map(|(beat, at)| {
+    let rows = step.timeline.iter().zip(&times).map(|(beat, at)| {
         let (from, took) = (before - first, at.saturating_sub(before));
         before = *at;
         let bar = format!("left:{:.2}%;width:{:.2}%", percent(from), percent(took));
-        let passed = seconds(u64::from(at - first));
+        let passed = format_seconds(u64::from(at - first));
         html! {
             <li data-ms={(at - first).to_string()}>
-                <b>{ t!(s.words, "n-seconds", n = passed) }</b><span>{ spans(s, stop, &beat.text) }</span><i style={bar} />
+                <b>{ t!(cx.messages, "n-seconds", n = passed) }</b><span>{ spans(cx, stop, &beat.text) }</span><i style={bar} />
             </li>
         }
     });

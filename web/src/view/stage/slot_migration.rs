@@ -8,35 +8,35 @@ use slotscope_core::{
 use slotscope_tutorial::{Highlight, Layer};
 use yew::prelude::*;
 
-use super::{ViewContext, programs::HALF};
-use crate::{i18n::seconds, t};
+use super::{ViewContext, applications::HALF_HEIGHT};
+use crate::{i18n::format_seconds, t};
 
 /// The time span that an application's row shows.
 const ROW_MS: u32 = 4000;
 /// Latencies from this value up are shown in seconds, because a phone has no room for more digits.
 const SECONDS_FROM_MS: u64 = 2000;
 /// Added to each bar's length, so that a write with no latency is still visible.
-const TIP: f64 = 1.25;
+const MIN_BAR_WIDTH: f64 = 1.25;
 
 /// Returns a node's migrations, or none if the stage shows another node's view.
-fn of(s: ViewContext<'_>, host: HostIdx) -> &[MoveView] {
-    let is_known = s.run.scene.eyes.is_none_or(|eyes| eyes == host);
-    s.run.picture.view(host).filter(|_| is_known).map_or(&[], |view| &view.moves)
+fn visible_migrations(cx: ViewContext<'_>, host: HostIdx) -> &[MoveView] {
+    let is_known = cx.run.scene.viewpoint.is_none_or(|eyes| eyes == host);
+    cx.run.picture.view(host).filter(|_| is_known).map_or(&[], |view| &view.moves)
 }
 
 /// Whether a master is importing a copy of `slot` that clients cannot see yet.
-pub(super) fn hides(s: ViewContext<'_>, host: HostIdx, slot: u16) -> bool {
+pub(super) fn is_importing_hidden(cx: ViewContext<'_>, host: HostIdx, slot: u16) -> bool {
     let has = |migration: &MoveView| {
         migration.slots.iter().any(|(a, b)| (a.get()..=b.get()).contains(&slot))
     };
-    of(s, host)
+    visible_migrations(cx, host)
         .iter()
         .any(|migration| !migration.is_export && migration.with.is_some() && has(migration))
 }
 
 /// Returns a master's label lines for migration progress and paused writes.
-pub(super) fn lines(s: ViewContext<'_>, host: HostIdx) -> impl Iterator<Item = Html> {
-    let (w, moves) = (s.words, of(s, host));
+pub(super) fn label_lines(cx: ViewContext<'_>, host: HostIdx) -> impl Iterator<Item = Html> {
+    let (w, moves) = (cx.messages, visible_migrations(cx, host));
     let furthest = moves
         .iter()
         .filter(|migration| migration.with.is_some())
@@ -56,11 +56,11 @@ pub(super) fn lines(s: ViewContext<'_>, host: HostIdx) -> impl Iterator<Item = H
 }
 
 /// Draws an application's write latencies: one bar per write, from request to reply.
-pub(super) fn waits(s: ViewContext<'_>, n: u16, x: f64, width: f64) -> Html {
-    let (w, staging, now) = (s.words, &s.page.staging, s.run.picture.now);
-    let Some(stats) = s.run.picture.ledgers.get(usize::from(n)) else { return Html::default() };
-    let middle = s.run.scene.frame_of(n).foot.0;
-    let is_small = width < 15.0 * s.run.scene.frame.text;
+pub(super) fn latency_bars(cx: ViewContext<'_>, n: u16, x: f64, width: f64) -> Html {
+    let (w, staging, now) = (cx.messages, &cx.page.staging, cx.run.picture.now);
+    let Some(stats) = cx.run.picture.ledgers.get(usize::from(n)) else { return Html::default() };
+    let middle = cx.run.scene.frame_of(n).app_row.0;
+    let is_small = width < 15.0 * cx.run.scene.frame.font_size;
     let padding = if is_small { 10.0 } else { 20.0 };
     let (from, to) = (x - width / 2.0 + padding, x + width / 2.0 - padding);
     let x_at = |at: Instant| {
@@ -71,7 +71,7 @@ pub(super) fn waits(s: ViewContext<'_>, n: u16, x: f64, width: f64) -> Html {
     // Go from newest to oldest. Only one write is in flight at a time, so a write without a reply
     // is still pending.
     let mut answered = now;
-    for record in s.run.sim.history().until(now).iter().rev() {
+    for record in cx.run.sim.history().until(now).iter().rev() {
         let What::Client { client, event } = &record.what else { continue };
         let is_old = now.ms_since(record.at) >= u64::from(ROW_MS);
         match event {
@@ -83,7 +83,7 @@ pub(super) fn waits(s: ViewContext<'_>, n: u16, x: f64, width: f64) -> Html {
                 errors.push_str(&format!("M{:.1} {}v18", x_at(answered), y - 9.0));
             }
             ClientEvent::Sent { .. } => {
-                let (left, right) = (x_at(record.at), x_at(answered) + TIP);
+                let (left, right) = (x_at(record.at), x_at(answered) + MIN_BAR_WIDTH);
                 bars.push_str(&format!("M{left:.1} {y}H{right:.1}"));
             }
             ClientEvent::Copied { .. }
@@ -103,15 +103,16 @@ pub(super) fn waits(s: ViewContext<'_>, n: u16, x: f64, width: f64) -> Html {
     let slowest = stats.slowest_ms;
     let count = match (lost, stats.errors) {
         (0, 0) if slowest < SECONDS_FROM_MS => t!(w, "app-slowest", ms = slowest.to_string()),
-        (0, 0) => t!(w, "app-slowest-seconds", seconds = seconds(slowest)),
+        (0, 0) => t!(w, "app-slowest-seconds", seconds = format_seconds(slowest)),
         (0, errors) => t!(w, "app-errors", n = errors),
         (lost, _) => t!(w, "app-lost", n = lost),
     };
-    let class = classes!("app", stats.failing.then_some("failing"), staging.tone(Highlight::App));
+    let class =
+        classes!("app", stats.failing.then_some("failing"), staging.dim_class(Highlight::App));
     let top = (middle - 4.0).to_string();
     html! {
         <g {class} data-testid="application" data-errors={stats.errors.to_string()} data-lost={stats.lost.to_string()}>
-            <rect class="program" x={(x - width / 2.0).to_string()} y={(middle - HALF).to_string()} width={width.to_string()} height="48" rx="12" />
+            <rect class="program" x={(x - width / 2.0).to_string()} y={(middle - HALF_HEIGHT).to_string()} width={width.to_string()} height="48" rx="12" />
             <text class={if is_small { "count" } else { "name" }} x={from.to_string()} y={top.clone()}>{ name }</text>
             <text class={classes!("count", (lost + stats.errors > 0).then_some("trouble"))} x={to.to_string()} y={top} text-anchor="end">{ count }</text>
             <path class="write took" d={bars} />

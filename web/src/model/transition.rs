@@ -16,8 +16,8 @@ use slotscope_tutorial::{Layer, Stop};
 use crate::{
     scene::{
         CommandExchange,
-        staging::talks,
-        two_machines::{Ends, load},
+        staging::command_exchanges,
+        two_machines::{Ends, payload_label},
     },
     source::picture::host,
 };
@@ -45,9 +45,9 @@ const FLIGHT_MS: u64 = 5;
 #[derive(Clone, Copy, Debug, PartialEq)]
 struct Segment {
     to: Instant,
-    lasts_ms: f64,
+    duration_ms: f64,
     /// The request or reply that is animated while the simulation is paused.
-    requests: Option<RequestAnimation>,
+    request: Option<RequestAnimation>,
 }
 
 /// The animation of a request of the reader's client, or of its reply.
@@ -61,19 +61,19 @@ pub struct RequestAnimation {
 
 /// An animation between two stops.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Motion {
+pub struct Transition {
     /// The stop that it leads to.
     pub(super) stop: usize,
     pub(super) from: Instant,
     pub(super) to: Instant,
-    pub(super) lasts_ms: f64,
-    pub(super) gone_ms: f64,
+    pub(super) duration_ms: f64,
+    pub(super) elapsed_ms: f64,
     segments: Vec<Segment>,
     /// The commands that are sent during it.
-    talks: Vec<CommandExchange>,
+    commands: Vec<CommandExchange>,
 }
 
-impl Motion {
+impl Transition {
     /// Plans the animation to a stop. The lesson sets its length, and the visible layers decide
     /// what gets the time.
     pub(super) fn to_stop(at: usize, stop: &Stop, world: &World, shown: &[&Layer]) -> Self {
@@ -87,7 +87,7 @@ impl Motion {
         });
         // The run has already been computed, so its records say where to slow down.
         let records = world.records(0);
-        let mut typed = talks(records, stop.from);
+        let mut typed = command_exchanges(records, stop.from);
         typed.retain(|command| command.asked_at <= stop.at);
         let shows_requests = shows_requests && typed.iter().any(|command| !command.is_admin());
         let simulated_ms = stop.at.ms_since(stop.from);
@@ -98,7 +98,7 @@ impl Motion {
             (f64::from(count) * COMMAND_MS).min(COMMANDS_MAX_MS)
         } else {
             #[expect(clippy::cast_precision_loss, reason = "a few seconds")]
-            let over = stop.over_ms as f64;
+            let over = stop.animation_ms as f64;
             over
         };
         let typed = if shows_requests { typed } else { Vec::new() };
@@ -136,29 +136,33 @@ impl Motion {
         for (to, pace) in parts.chain([(to, quick)]) {
             let go = |at: &mut Instant, to: Instant, segments: &mut Vec<Segment>| {
                 if *at < to {
-                    segments.push(Segment { to, lasts_ms: as_ms(*at, to) * pace, requests: None });
+                    segments.push(Segment {
+                        to,
+                        duration_ms: as_ms(*at, to) * pace,
+                        request: None,
+                    });
                     *at = to;
                 }
             };
             while let Some((when, request)) = requests.next_if(|(when, _)| *when <= to) {
                 go(&mut at, when, &mut segments);
-                segments.push(Segment { to: at, lasts_ms: each_ms, requests: Some(request) });
+                segments.push(Segment { to: at, duration_ms: each_ms, request: Some(request) });
             }
             go(&mut at, to, &mut segments);
         }
-        let lasts_ms = segments.iter().map(|segment| segment.lasts_ms).sum();
-        Self { stop, from, to, lasts_ms, gone_ms: 0.0, segments, talks }
+        let lasts_ms = segments.iter().map(|segment| segment.duration_ms).sum();
+        Self { stop, from, to, duration_ms: lasts_ms, elapsed_ms: 0.0, segments, commands: talks }
     }
 
     /// The current segment: its index, its start, and its elapsed screen time.
     fn segment(&self) -> Option<(usize, Instant, f64)> {
-        let (mut from, mut gone_ms) = (self.from, self.gone_ms);
+        let (mut from, mut gone_ms) = (self.from, self.elapsed_ms);
         let last = self.segments.len().checked_sub(1)?;
         for (at, segment) in self.segments[..last].iter().enumerate() {
-            if gone_ms < segment.lasts_ms {
+            if gone_ms < segment.duration_ms {
                 return Some((at, from, gone_ms));
             }
-            (from, gone_ms) = (segment.to, gone_ms - segment.lasts_ms);
+            (from, gone_ms) = (segment.to, gone_ms - segment.duration_ms);
         }
         Some((last, from, gone_ms))
     }
@@ -170,7 +174,7 @@ impl Motion {
         let pace = |at: usize| {
             let from = at.checked_sub(1).map_or(self.from, |before| self.segments[before].to);
             let segment = &self.segments[at];
-            (from < segment.to).then(|| as_ms(from, segment.to) / segment.lasts_ms)
+            (from < segment.to).then(|| as_ms(from, segment.to) / segment.duration_ms)
         };
         (now..self.segments.len())
             .find_map(pace)
@@ -181,42 +185,43 @@ impl Motion {
     /// The current simulated time.
     #[must_use]
     pub fn at(&self) -> Instant {
-        let Some((at, from, gone_ms)) = self.segment().filter(|_| self.gone_ms < self.lasts_ms)
+        let Some((at, from, gone_ms)) =
+            self.segment().filter(|_| self.elapsed_ms < self.duration_ms)
         else {
             return self.to;
         };
         let segment = &self.segments[at];
         #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "a part of it")]
         let gone_us =
-            (as_ms(from, segment.to) * 1000.0 * gone_ms / segment.lasts_ms).round() as u64;
+            (as_ms(from, segment.to) * 1000.0 * gone_ms / segment.duration_ms).round() as u64;
         Instant::from_micros(from.as_micros() + gone_us).min(self.to)
     }
 
     /// The command that is being animated, whether it is at its reply, and the progress from 0 to
     /// 1.
     #[must_use]
-    pub fn travelling(&self) -> Option<(&CommandExchange, bool, f64)> {
-        let (at, _, gone_ms) = self.segment().filter(|_| self.gone_ms < self.lasts_ms)?;
+    pub fn current_request(&self) -> Option<(&CommandExchange, bool, f64)> {
+        let (at, _, gone_ms) = self.segment().filter(|_| self.elapsed_ms < self.duration_ms)?;
         let segment = &self.segments[at];
-        let request = segment.requests?;
+        let request = segment.request?;
         Some((
-            self.talks.get(request.command)?,
+            self.commands.get(request.command)?,
             request.is_reply,
-            (gone_ms / segment.lasts_ms).clamp(0.0, 1.0),
+            (gone_ms / segment.duration_ms).clamp(0.0, 1.0),
         ))
     }
 
     /// Whether there are too many requests to read them while they move.
     #[must_use]
-    pub fn is_busy(&self) -> bool {
-        self.segments.iter().filter(|segment| segment.requests.is_some()).count() > 6
+    pub fn is_crowded(&self) -> bool {
+        self.segments.iter().filter(|segment| segment.request.is_some()).count() > 6
     }
 
     /// Removes the commands and replies whose animation has not finished yet.
-    pub(super) fn hide_travelling(&self, talks: &mut Vec<CommandExchange>) {
+    pub(super) fn hide_pending(&self, talks: &mut Vec<CommandExchange>) {
         let Some((now, ..)) = self.segment() else { return };
         let ahead = |is_reply: bool| {
-            let mut ahead = self.segments[now..].iter().filter_map(|segment| segment.requests);
+            let mut ahead = self.segments[now..].iter().filter_map(|segment| segment.request);
             ahead
                 .find(|request| request.is_reply == is_reply)
                 .map_or(usize::MAX, |request| request.command)
@@ -228,11 +233,11 @@ impl Motion {
     }
 
     /// The send time of the last request whose reply has been animated.
-    pub(super) fn heard(&self) -> Option<Instant> {
+    pub(super) fn last_reply(&self) -> Option<Instant> {
         let (now, ..) = self.segment()?;
-        let mut past = self.segments[..now].iter().rev().filter_map(|segment| segment.requests);
+        let mut past = self.segments[..now].iter().rev().filter_map(|segment| segment.request);
         let request = past.find(|request| request.is_reply)?;
-        self.talks.get(request.command).map(|command| command.asked_at)
+        self.commands.get(request.command).map(|command| command.asked_at)
     }
 }
 
@@ -287,7 +292,7 @@ fn moments(
                 let ends = (flight.from, flight.to);
                 flight.kind == FlightKind::Replication
                     && flight.arrives_at > from
-                    && load(records, pair, ends, flight.sent_at).is_some()
+                    && payload_label(records, pair, ends, flight.sent_at).is_some()
             }
         };
         if !matters {
@@ -332,18 +337,18 @@ mod tests {
     #[test]
     fn votes_can_be_watched() {
         let mut page = at_lesson("09", None);
-        page.settings.still = true;
-        let button = || Press::Deed(0, Vec::new());
-        for input in [button(), button(), Press::On, Press::Answer(0), Press::On] {
+        page.settings.reduced_motion = true;
+        let button = || Press::Button(0, Vec::new());
+        for input in [button(), button(), Press::Next, Press::Answer(0), Press::Next] {
             press(&mut page, input);
         }
-        page.settings.still = false;
+        page.settings.reduced_motion = false;
         assert_eq!(screen(&page), "votes");
         press(&mut page, Press::Answer(1));
         play(&mut page, 3);
-        assert!(page.lesson.motion.is_some());
+        assert!(page.lesson.transition.is_some());
         play(&mut page, 2);
-        assert!(page.lesson.motion.is_none());
+        assert!(page.lesson.transition.is_none());
     }
 
     /// The client learns a slot's owner only when MOVED has arrived, and then follows the
@@ -351,14 +356,14 @@ mod tests {
     #[test]
     fn a_moved_redirection_is_animated() {
         let mut page = at_lesson("04", None);
-        press(&mut page, Press::On);
+        press(&mut page, Press::Next);
         press(&mut page, Press::Answer(2));
-        let known_ranges = |page: &Page| page.staging.you.as_ref().unwrap().map.ranges().len();
+        let known_ranges = |page: &Page| page.staging.client.as_ref().unwrap().map.ranges().len();
         let mut seen = Vec::new();
-        while page.lesson.motion.is_some() {
+        while page.lesson.transition.is_some() {
             play_ms(&mut page, 50);
-            let Some(parcel) = page.parcel() else { continue };
-            let known = (parcel.text, page.run.details.talks.len(), known_ranges(&page));
+            let Some(parcel) = page.client_packet() else { continue };
+            let known = (parcel.text, page.run.details.exchanges.len(), known_ranges(&page));
             if seen.last() != Some(&known) {
                 seen.push(known);
             }
@@ -369,14 +374,14 @@ mod tests {
         assert_eq!(known_ranges(&page), 1);
         // The client knows only one slot, so another key is redirected too. Both attempts are
         // animated.
-        press(&mut page, Press::Deed(0, Vec::new()));
-        page.update(Msg::Lesson(LessonMsg::Skipped));
-        press(&mut page, Press::On);
+        press(&mut page, Press::Button(0, Vec::new()));
+        page.update(Msg::Lesson(LessonMsg::SkipAnimation));
+        press(&mut page, Press::Next);
         press(&mut page, Press::Answer(1));
         let mut seen: Vec<String> = Vec::new();
-        while page.lesson.motion.is_some() {
+        while page.lesson.transition.is_some() {
             play_ms(&mut page, 50);
-            let Some(parcel) = page.parcel() else { continue };
+            let Some(parcel) = page.client_packet() else { continue };
             if seen.last() != Some(&parcel.text) {
                 seen.push(parcel.text);
             }
@@ -416,10 +421,10 @@ mod tests {
             sent(21_025, FlightKind::AuthAck),
         ];
         let way = (ms(0), ms(22_000));
-        let mut motion = Motion::new(0, way, 4000.0, moments(&records, way, None), Vec::new());
+        let mut motion = Transition::new(0, way, 4000.0, moments(&records, way, None), Vec::new());
         let mut watched = 0;
         for frame in 0..=400 {
-            motion.gone_ms = f64::from(frame) * 10.0;
+            motion.elapsed_ms = f64::from(frame) * 10.0;
             let at = motion.at();
             watched += u32::from((ms(1000)..ms(1050)).contains(&at));
             // The speed is positive even at the end, so that messages sent then still move.

@@ -11,16 +11,16 @@ use crate::{
     source::sim::Sim,
     worker::{
         WorkerError,
-        explain::{ExplainLogs, Explained},
+        explain::{ExplainLogs, LogExplanation},
     },
 };
 
 /// A longer text is treated as a file, because laying it out in the field would freeze the browser.
-pub const FIELD_CHARS: usize = 100_000;
+pub const FIELD_CHARS_MAX: usize = 100_000;
 
 /// The reader's logs and their explanation.
 #[derive(Clone, Debug, Default)]
-pub struct Pasted {
+pub struct LogExplainer {
     /// The text in the field.
     pub log: Rc<str>,
     /// The name and size in kilobytes of each file. A long pasted text has an empty name.
@@ -28,7 +28,7 @@ pub struct Pasted {
     /// How often the input was cleared. The view uses this as the key of the field, to reset it.
     pub cleared: u32,
     /// The explanation.
-    pub explained: Explained,
+    pub explanation: LogExplanation,
     /// Why the worker failed.
     pub failure: Option<WorkerError>,
     /// Whether the worker is reading.
@@ -41,20 +41,20 @@ pub struct Pasted {
 #[derive(Clone, Debug)]
 pub enum LogMsg {
     /// The text in the field has changed.
-    Typed(String),
+    Input(String),
     /// Files were added: the name and size in kilobytes of each.
-    Brought(Vec<(String, u32)>),
+    FilesAdded(Vec<(String, u32)>),
     /// Remove all input.
-    Cleared,
+    Clear,
     /// Explain the log of the run in the Lab.
-    OwnAsked,
+    ExplainCurrentRun,
     /// The worker has answered or failed.
-    Replied(Box<Result<Explained, WorkerError>>),
+    Response(Box<Result<LogExplanation, WorkerError>>),
     /// Replay the failover from the logs in the Lab.
-    Staged,
+    ReplayInLab,
 }
 
-impl Pasted {
+impl LogExplainer {
     /// Whether there is nothing to explain.
     #[must_use]
     pub fn is_empty(&self) -> bool {
@@ -62,7 +62,7 @@ impl Pasted {
     }
 
     /// The job for the worker, unless the same job has already been sent.
-    pub fn request(&mut self, lang: Lang) -> Option<ExplainLogs> {
+    pub fn next_job(&mut self, lang: Lang) -> Option<ExplainLogs> {
         if self.is_empty() || self.requested_lang.replace(lang) == Some(lang) {
             return None;
         }
@@ -74,65 +74,68 @@ impl Pasted {
         *self = Self { cleared: self.cleared + 1, ..Self::default() };
     }
 
-    fn apply_response(&mut self, response: Result<Explained, WorkerError>) {
+    fn apply_response(&mut self, response: Result<LogExplanation, WorkerError>) {
         // After a failure, the job is sent again when the reader returns to the screen.
         self.requested_lang = self.requested_lang.filter(|_| response.is_ok());
         self.is_reading = false;
-        (self.explained, self.failure) = match response {
+        (self.explanation, self.failure) = match response {
             Ok(explained) => (explained, None),
-            Err(error) => (Explained::default(), Some(error)),
+            Err(error) => (LogExplanation::default(), Some(error)),
         };
     }
 }
 
 impl Page {
-    pub(super) fn about_log(&mut self, msg: LogMsg) -> Vec<Cmd> {
-        let pasted = &mut self.pasted_log;
+    pub(super) fn update_log_explainer(&mut self, msg: LogMsg) -> Vec<Cmd> {
+        let pasted = &mut self.log_explainer;
         match msg {
-            LogMsg::Typed(log) => pasted.log = log.into(),
-            LogMsg::Brought(files) => pasted.files.extend(files),
-            LogMsg::Cleared => pasted.clear(),
-            LogMsg::OwnAsked => return self.explain_own_log(),
-            LogMsg::Staged => return self.stage_incident(),
-            LogMsg::Replied(reply) => {
+            LogMsg::Input(log) => pasted.log = log.into(),
+            LogMsg::FilesAdded(files) => pasted.files.extend(files),
+            LogMsg::Clear => pasted.clear(),
+            LogMsg::ExplainCurrentRun => return self.explain_own_log(),
+            LogMsg::ReplayInLab => return self.stage_incident(),
+            LogMsg::Response(reply) => {
                 pasted.apply_response(*reply);
                 return Vec::new();
             }
         }
         pasted.requested_lang = None;
         if pasted.is_empty() {
-            *pasted =
-                Pasted { log: pasted.log.clone(), cleared: pasted.cleared, ..Pasted::default() };
+            *pasted = LogExplainer {
+                log: pasted.log.clone(),
+                cleared: pasted.cleared,
+                ..LogExplainer::default()
+            };
         }
-        vec![Cmd::Explain(self.settings.lang)]
+        vec![Cmd::ExplainLogs(self.settings.lang)]
     }
 
     /// Opens the cluster from the logs in the Lab, shortly before its fault.
     fn stage_incident(&mut self) -> Vec<Cmd> {
-        let Some(replay) = self.pasted_log.explained.replay.clone() else { return Vec::new() };
+        let Some(replay) = self.log_explainer.explanation.replay.clone() else { return Vec::new() };
         let situation = replay.situation;
-        match Sim::open(situation.plan.clone(), &situation.journal, situation.at) {
+        match Sim::replay(situation.plan.clone(), &situation.journal, situation.at) {
             Ok(mut sim) => {
                 // The fault must still happen if the reader tries a remedy before it.
-                sim.bind();
-                self.change(sim);
-                (self.play.zoom_s, self.tab) = (0, Tab::Node);
+                sim.pin_scheduled();
+                self.switch_run(sim);
+                (self.playback.zoom_s, self.tab) = (0, Tab::Node);
                 (self.run.situation, self.run.facts) = (Some(situation), replay.facts);
             }
             Err(error) => self.notice = Some(Notice::error(error)),
         }
-        vec![Cmd::Address(Route::Lab { run: None }.fragment())]
+        vec![Cmd::Navigate(Route::Lab { run: None }.fragment())]
     }
 
     /// Opens the log of the current run on the screen that explains logs.
     fn explain_own_log(&mut self) -> Vec<Cmd> {
         let log = self.run.whole_log();
-        self.pasted_log.clear();
-        let navigate = Cmd::Address(Route::Explain.fragment());
-        if log.len() > FIELD_CHARS {
-            return vec![Cmd::Bring(log), navigate];
+        self.log_explainer.clear();
+        let navigate = Cmd::Navigate(Route::Explain.fragment());
+        if log.len() > FIELD_CHARS_MAX {
+            return vec![Cmd::AddLogFile(log), navigate];
         }
-        self.pasted_log.log = log.into();
+        self.log_explainer.log = log.into();
         vec![navigate]
     }
 }
@@ -151,28 +154,28 @@ mod tests {
     fn explained() -> Page {
         let log = include_str!("../../../tests/data/incidents/killed/23103.log");
         let mut page = Page::new(Settings::default(), 7).unwrap();
-        assert_eq!(page.update(Msg::Log(LogMsg::Typed(log.into()))), [Cmd::Explain(Lang::En)]);
-        let request = page.pasted_log.request(Lang::En).unwrap();
+        assert_eq!(page.update(Msg::Log(LogMsg::Input(log.into()))), [Cmd::ExplainLogs(Lang::En)]);
+        let request = page.log_explainer.next_job(Lang::En).unwrap();
         let reply = WorkerState::default().run_with_files(request, vec![("", log.into())]).unwrap();
-        page.update(Msg::Log(LogMsg::Replied(Box::new(Ok(reply)))));
+        page.update(Msg::Log(LogMsg::Response(Box::new(Ok(reply)))));
         page
     }
 
     #[test]
     fn logs_are_read_again_only_for_another_language_or_after_a_failure() {
         let mut page = explained();
-        assert_eq!(page.pasted_log.request(Lang::En), None);
-        assert!(page.pasted_log.request(Lang::Zh).is_some());
-        page.update(Msg::Log(LogMsg::Replied(Box::new(Err(WorkerError::Load)))));
-        assert!(page.pasted_log.request(Lang::Zh).is_some());
-        page.update(Msg::Log(LogMsg::Typed(" ".into())));
-        assert!(!page.pasted_log.is_reading && page.pasted_log.failure.is_none());
+        assert_eq!(page.log_explainer.next_job(Lang::En), None);
+        assert!(page.log_explainer.next_job(Lang::Zh).is_some());
+        page.update(Msg::Log(LogMsg::Response(Box::new(Err(WorkerError::Load)))));
+        assert!(page.log_explainer.next_job(Lang::Zh).is_some());
+        page.update(Msg::Log(LogMsg::Input(" ".into())));
+        assert!(!page.log_explainer.is_reading && page.log_explainer.failure.is_none());
     }
 
     #[test]
     fn the_fault_still_happens_after_an_earlier_action() {
         let mut page = explained();
-        page.update(Msg::Log(LogMsg::Staged));
+        page.update(Msg::Log(LogMsg::ReplayInLab));
         let command = |words: &str| words.split(' ').map(Into::into).collect();
         page.act(Action::Command(HostIdx(3), command("CONFIG SET cluster-node-timeout 9000")));
         page.act(Action::Command(HostIdx(3), command("CLUSTER FAILOVER")));
@@ -181,7 +184,7 @@ mod tests {
             2,
             "the incident as it was, and this try"
         );
-        page.stop_at(page.now().plus_ms(6000));
+        page.pause_at(page.now().plus_ms(6000));
         let picture = &page.run.picture;
         assert!(picture.view(HostIdx(0)).is_none(), "the old master is killed");
         assert!(
@@ -193,7 +196,7 @@ mod tests {
     #[test]
     fn undo_keeps_the_fault_scheduled() {
         let mut page = explained();
-        page.update(Msg::Log(LogMsg::Staged));
+        page.update(Msg::Log(LogMsg::ReplayInLab));
         let planned = page.run.sim.world().journal().to_vec();
         page.act(Action::Freeze(HostIdx(1)));
         assert!(page.run.branches.undo(&mut page.run.sim));

@@ -28,13 +28,13 @@ use crate::{
 };
 
 /// Long enough that only something that hangs reaches it.
-pub const PATIENCE: Duration = Duration::from_secs(300);
+pub const TIMEOUT: Duration = Duration::from_secs(300);
 
 /// One run through the tutorials.
 #[derive(Debug)]
 pub struct TutorialShell {
     /// Which program the nodes are.
-    pub make: ServerKind,
+    pub kind: ServerKind,
     /// Nodes by the port that the text gives them.
     pub nodes: BTreeMap<u16, Process>,
     /// Where commands are typed.
@@ -45,7 +45,7 @@ pub struct TutorialShell {
     ports: BTreeMap<u16, u16>,
     bin: PathBuf,
     /// Dropped last.
-    below: TempDir,
+    temp_dir: TempDir,
 }
 
 impl TutorialShell {
@@ -69,14 +69,14 @@ impl TutorialShell {
         let rows = rows.into_iter().filter(|row| texts.contains(&row.text)).collect();
         let ports = ports.iter().map(|&printed| (printed, ports::free())).collect();
         Self {
-            make,
+            kind: make,
             nodes: BTreeMap::new(),
             folder: below.path().to_path_buf(),
             rows,
             typed: Mutex::default(),
             ports,
             bin,
-            below,
+            temp_dir: below,
         }
     }
 
@@ -94,7 +94,7 @@ impl TutorialShell {
 
     /// Whether this run includes that tutorial.
     #[must_use]
-    pub fn reads(&self, text: u8) -> bool {
+    pub fn includes(&self, text: u8) -> bool {
         self.rows.iter().any(|row| row.text == text)
     }
 
@@ -103,7 +103,7 @@ impl TutorialShell {
     pub fn row(&self, step: &str) -> Row {
         let row = self.rows.iter().find(|row| row.step == step);
         let row = row.unwrap_or_else(|| panic!("no step {step:?} in the table"));
-        assert_eq!(row.left_out, None, "{step:?} is typed after all");
+        assert_eq!(row.skip_reason, None, "{step:?} is typed after all");
         self.typed.lock().unwrap().insert(step.to_owned());
         row.clone()
     }
@@ -112,7 +112,7 @@ impl TutorialShell {
     #[must_use]
     pub fn line(&self, step: &str, instead: &[(&str, &str)]) -> String {
         let row = self.row(step);
-        let mut line = row.instead.unwrap_or_else(|| row.commands.join("\n"));
+        let mut line = row.replacement.unwrap_or_else(|| row.commands.join("\n"));
         for (placeholder, value) in instead {
             assert!(line.contains(placeholder), "no {placeholder} in {line}");
             line = line.replacen(placeholder, value, 1);
@@ -121,14 +121,14 @@ impl TutorialShell {
     }
 
     /// Types a step into a shell and waits for its end; what it printed, in the text's ports.
-    pub fn types(&self, step: &str, instead: &[(&str, &str)]) -> String {
-        self.types_and_answers(step, instead, "")
+    pub fn run(&self, step: &str, instead: &[(&str, &str)]) -> String {
+        self.run_with_input(step, instead, "")
     }
 
-    /// As [`TutorialShell::types`], with answers to what it may ask.
-    pub fn types_and_answers(&self, step: &str, instead: &[(&str, &str)], answers: &str) -> String {
+    /// As [`TutorialShell::run`], with answers to what it may ask.
+    pub fn run_with_input(&self, step: &str, instead: &[(&str, &str)], answers: &str) -> String {
         let output = self.shell(&self.line(step, instead), answers);
-        table::assert_seen(step, &output, &self.row(step).seen);
+        table::assert_contains_in_order(step, &output, &self.row(step).expected);
         output
     }
 
@@ -155,40 +155,46 @@ impl TutorialShell {
 
     /// A step at a terminal.
     #[must_use]
-    pub fn opens(&self, step: &str, instead: &[(&str, &str)]) -> Terminal {
+    pub fn open_terminal(&self, step: &str, instead: &[(&str, &str)]) -> Terminal {
         let line = self.line(step, instead);
         // So that the terminal belongs to the program, not to the shell before it.
-        Terminal::open(&mut self.command(&format!("exec {line}")), PATIENCE)
+        Terminal::open(&mut self.command(&format!("exec {line}")), TIMEOUT)
     }
 
     /// Types a step at the prompt of an open session; what it answered, in the text's ports.
-    pub fn says(&self, at: &mut Terminal, step: &str, instead: &[(&str, &str)]) -> String {
-        at.say(&self.line(step, instead));
+    pub fn run_in_terminal(
+        &self,
+        at: &mut Terminal,
+        step: &str,
+        instead: &[(&str, &str)],
+    ) -> String {
+        at.type_line(&self.line(step, instead));
         let output = self.to_printed_ports(&await_prompt(at));
-        table::assert_seen(step, &output, &self.row(step).seen);
+        table::assert_contains_in_order(step, &output, &self.row(step).expected);
         output
     }
 
     /// Runs a step that starts the node at the tutorial's `port`.
-    pub fn starts(&mut self, step: &str, port: u16) {
+    pub fn start_node(&mut self, step: &str, port: u16) {
         let row = self.row(step);
-        let line = self.to_real_ports(row.instead.as_ref().unwrap_or(row.commands.last().unwrap()));
+        let line =
+            self.to_real_ports(row.replacement.as_ref().unwrap_or(row.commands.last().unwrap()));
         let folder = self.folder.join(port.to_string());
         // The text goes into the folder of the node first.
         let place = if folder.is_dir() { folder } else { self.folder.clone() };
         let mut command = self.command(&format!("exec {line}"));
         let process = Process::spawn(&port.to_string(), command.current_dir(place), &self.folder);
         self.nodes.insert(port, process);
-        let log = self.await_log(port, row.seen.first().map_or("", String::as_str));
-        table::assert_seen(step, &log, &row.seen);
-        wait_for("it answers", PATIENCE, || {
+        let log = self.await_log(port, row.expected.first().map_or("", String::as_str));
+        table::assert_contains_in_order(step, &log, &row.expected);
+        wait_for("it answers", TIMEOUT, || {
             let pong = self.cli(port, &["PING"]);
             (pong.trim() == "PONG").then_some(())
         });
     }
 
     /// Starts a node again as it was started, after it has ended.
-    pub fn starts_again(&mut self, port: u16) {
+    pub fn restart_node(&mut self, port: u16) {
         let row = self.row("start");
         let mut command = self.command(&format!("exec {}", row.commands.last().unwrap()));
         command.current_dir(self.folder.join(port.to_string()));
@@ -196,7 +202,7 @@ impl TutorialShell {
         self.nodes.remove(&port);
         let process = Process::spawn(&port.to_string(), &mut command, &self.folder);
         self.nodes.insert(port, process);
-        wait_for("it answers", PATIENCE, || {
+        wait_for("it answers", TIMEOUT, || {
             (self.cli(port, &["PING"]).trim() == "PONG").then_some(())
         });
     }
@@ -204,7 +210,7 @@ impl TutorialShell {
     /// Waits until the node's log contains `text`. Returns the log, with the tutorial's ports.
     #[must_use]
     pub fn await_log(&self, port: u16, text: &str) -> String {
-        wait_for(&format!("the log of {port} says {text:?}"), PATIENCE, || {
+        wait_for(&format!("the log of {port} says {text:?}"), TIMEOUT, || {
             let log = self.to_printed_ports(&self.nodes[&port].log());
             log.contains(text).then_some(log)
         })
@@ -215,43 +221,43 @@ impl TutorialShell {
     pub fn cli(&self, port: u16, args: &[&str]) -> String {
         let args: Vec<String> = args.iter().map(|word| self.to_real_ports(word)).collect();
         let mut command = Command::new("redis-cli");
-        command.args(["-p", &self.ours(port).to_string()]).args(args);
+        command.args(["-p", &self.real_port(port).to_string()]).args(args);
         let output = command.output().expect("redis-cli is installed");
         let mut text = String::from_utf8_lossy(&output.stdout).into_owned();
         text.push_str(&String::from_utf8_lossy(&output.stderr));
         self.to_printed_ports(&text)
     }
 
-    /// As [`wire::report`], with the ports of the text.
+    /// As [`wire::query_once`], with the ports of the text.
     #[must_use]
     pub fn report(&self, port: u16, args: &[&str]) -> String {
-        self.to_printed_ports(&wire::report(self.ours(port), args))
+        self.to_printed_ports(&wire::query_once(self.real_port(port), args))
     }
 
     /// The real port for a port of the tutorial.
     #[must_use]
-    pub fn ours(&self, printed: u16) -> u16 {
+    pub fn real_port(&self, printed: u16) -> u16 {
         *self.ports.get(&printed).unwrap_or(&printed)
     }
 
     /// All of our ports, in the order of the text's.
     #[must_use]
-    pub fn all_ours(&self) -> Vec<u16> {
+    pub fn real_ports(&self) -> Vec<u16> {
         self.ports.values().copied().collect()
     }
 
     /// Panics unless every row of the texts was typed, or says why not.
     pub fn finish(self) {
         let typed = self.typed.lock().unwrap();
-        let is_open = |row: &&Row| row.left_out.is_none() && !typed.contains(&row.step);
+        let is_open = |row: &&Row| row.skip_reason.is_none() && !typed.contains(&row.step);
         let open: Vec<_> = self.rows.iter().filter(is_open).collect();
         assert!(open.is_empty(), "lines that nobody typed: {open:#?}");
     }
 
     /// The temporary folder.
     #[must_use]
-    pub fn below(&self) -> &Path {
-        self.below.path()
+    pub fn temp_dir(&self) -> &Path {
+        self.temp_dir.path()
     }
 
     fn command(&self, line: &str) -> Command {
@@ -299,7 +305,7 @@ impl TutorialShell {
 pub fn await_prompt(at: &mut Terminal) -> String {
     let mut output = String::new();
     loop {
-        output.push_str(&at.await_words("> "));
+        output.push_str(&at.await_text("> "));
         let last = output.rsplit('\n').next().unwrap_or_default();
         if last.starts_with("127.0.0.1:") {
             return output;
