@@ -1,4 +1,4 @@
-//! How are many incidents staged side by side?
+//! Stages many incidents in parallel.
 //!
 //! Each is a child process with namespaces of its own. In its network no port is taken and no packet leaves;
 //! its mounts vanish with it; and when it ends, the kernel ends its servers.

@@ -1,4 +1,4 @@
-//! How is a cluster built, and what can be done to it? Each action leaves a step for the truth.
+//! Builds a cluster and acts on it. Each action is recorded in the ground truth.
 //!
 //! Servers are named by their index in [`Cluster::servers`].
 

@@ -1,4 +1,4 @@
-//! What else happens to a cluster, and is not the cause of anything?
+//! Harmless events that add noise to an incident.
 
 use anyhow::Result;
 use slotscope_tutorial::diagnose::status::State;

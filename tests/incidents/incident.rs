@@ -1,4 +1,4 @@
-//! How does one incident go, from an empty namespace to its folder?
+//! Stages one incident, from an empty network namespace to its folder of logs.
 
 use std::{
     fs,

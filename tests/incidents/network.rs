@@ -1,4 +1,4 @@
-//! How are packets between servers dropped? By nftables, in the incident's own network namespace.
+//! Drops packets between servers, with nftables in the incident's network namespace.
 //!
 //! Rules name the servers' addresses. Clients call from 127.0.0.1, so they still reach everybody.
 

@@ -1,4 +1,4 @@
-//! What do the servers themselves say: is the cluster down, degraded or up, and which keys are left?
+//! Asks the servers for the cluster's state and the remaining keys.
 
 use std::{collections::HashSet, ops::RangeInclusive};
 

@@ -1,4 +1,4 @@
-//! Where do an incident's choices come from? From its seed.
+//! The seeded random choices of an incident.
 
 use std::{ops::RangeInclusive, thread, time::Duration};
 

@@ -1,4 +1,4 @@
-//! How is one real server started, stopped and asked?
+//! Starts, stops and queries one real server.
 
 use std::{
     fs,

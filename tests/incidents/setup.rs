@@ -1,4 +1,4 @@
-//! Which servers does an incident happen to, and how are they configured?
+//! The servers of an incident, and their configuration.
 
 use std::path::PathBuf;
 

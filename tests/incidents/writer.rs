@@ -1,4 +1,4 @@
-//! What does an application see of an incident?
+//! An application that writes during an incident.
 //!
 //! One thread for each shard writes a new key several times a second, so a silent master holds up only its own.
 

@@ -1,4 +1,4 @@
-//! Which kinds of incident are there?
+//! The list of incident kinds.
 //!
 //! A kind is a function that gets a healthy cluster. It names the servers involved, causes the trouble, waits
 //! until the servers show it, perhaps repairs it, and returns the cause. An error discards the attempt.

@@ -24,60 +24,60 @@ use crate::{
     worker::drill::{Environment, Focus},
 };
 
-/// World time may take so much of a frame; more of one in which nothing moves.
+/// The time that the simulation may take of each frame, while playing and while paused.
 const BUDGET_MS: f64 = 8.0;
 const STILL_BUDGET_MS: f64 = 12.0;
-/// A frame, in which the page says that it works before a long run is computed.
-const SAID_AFTER_MS: u32 = 20;
-/// Changes come in bunches: what is to be kept is written once they are over.
-const KEPT_AFTER_MS: u32 = 400;
-/// A notice that says "done" goes away by itself.
+/// One frame, so that the busy state is rendered before a long computation.
+const BUSY_DELAY_MS: u32 = 20;
+/// Debounces writes to storage.
+const STORE_DELAY_MS: u32 = 400;
+/// How long a success notice stays.
 const NOTICE_MS: u32 = 4000;
 
-/// What reaches the component.
+/// The messages of the root component.
 #[derive(Clone, Debug)]
 pub(crate) enum Event {
-    /// Something happened to the page.
+    /// A message for the model.
     Page(Msg),
     /// A key was pressed.
     Key(KeyboardEvent),
     /// A frame is due.
     Frame(f64),
-    /// A press whose run is computed now, after the page has said so.
-    Due(Press),
-    /// The messages of another language came.
-    Spoke(Lang, String),
-    /// The reader has brought logs as files.
-    Brought(Vec<platform::UserFile>),
+    /// A press that was delayed until the busy state was rendered.
+    DelayedPress(Press),
+    /// The Fluent source of another language has been fetched.
+    MessagesLoaded(Lang, String),
+    /// The reader has added log files.
+    LogFilesAdded(Vec<platform::UserFile>),
     /// An arrow key in the line beside a task.
     RecallLine(Recall),
 }
 
-/// What the page opens with: the messages of the reader's language.
+/// The Fluent source of the reader's language.
 #[derive(Clone, Debug, PartialEq, Properties)]
-pub(crate) struct Opening {
+pub(crate) struct AppProps {
     text: String,
 }
 
 /// The application.
 pub(crate) struct App {
     page: Page,
-    words: Messages,
+    messages: Messages,
     /// The language whose messages were asked for last.
-    asked: Lang,
+    requested_lang: Lang,
     canvas: NodeRef,
-    /// That of the future beside it.
+    /// The canvas of the run that is compared.
     other: NodeRef,
     last_frame: f64,
-    last_look: f64,
+    last_refresh: f64,
     /// The canvas shows something.
     painted: bool,
     /// The console's line gets the focus as soon as it is on the page.
     focus_console: bool,
-    /// A card lies over the page.
-    has_card: bool,
-    /// What waits to be written, by key, with its value. A newer one takes the place of an older.
-    keeping: BTreeMap<String, (String, Timeout)>,
+    /// A dialog is open.
+    has_dialog: bool,
+    /// Values that are not in storage yet, by key, with their debounce timers.
+    pending_writes: BTreeMap<String, (String, Timeout)>,
     notice: Option<Timeout>,
     logs: explain::LogReader,
     drill_worker: Worker,
@@ -86,11 +86,11 @@ pub(crate) struct App {
     /// Runs the shell of a lesson's terminal.
     shell_worker: Worker,
     /// The ready situations are on the screen.
-    on_shelf: bool,
-    /// The repair procedure on the screen: another one begins at its top.
+    shows_situations: bool,
+    /// The repair procedure on the screen. When it changes, the page scrolls to the top.
     repair: Option<Route>,
     class_frame: ClassFrame,
-    /// What was last read: something new begins at its top.
+    /// Identifies the text on the screen. When it changes, the text scrolls to the top.
     read: (usize, Tab, Option<WhyQuestion>, u32),
 }
 
@@ -99,10 +99,10 @@ pub fn start() {
     platform::install_panic_hook();
     let Some(root) = platform::root() else { return };
     spawn_local(async move {
-        match messages(settings().lang).await {
+        match fetch_messages(settings().lang).await {
             Ok(text) => {
                 root.set_text_content(None);
-                yew::Renderer::<App>::with_root_and_props(root, Opening { text }).render();
+                yew::Renderer::<App>::with_root_and_props(root, AppProps { text }).render();
             }
             Err(error) => root.set_text_content(Some(&error.to_string())),
         }
@@ -110,7 +110,7 @@ pub fn start() {
 }
 
 /// The file with all messages of a language.
-async fn messages(lang: Lang) -> Result<String, FetchError> {
+async fn fetch_messages(lang: Lang) -> Result<String, FetchError> {
     let bytes = platform::fetch(&format!("words/{}.ftl", lang.id())).await?;
     Ok(String::from_utf8(bytes)?)
 }
@@ -118,26 +118,26 @@ async fn messages(lang: Lang) -> Result<String, FetchError> {
 fn settings() -> Settings {
     let search = platform::query();
     let query = Query(&search);
-    let kept = platform::load("lang");
+    let stored = platform::load("lang");
     let lang = query
         .value("lang")
         .and_then(Lang::of_tag)
-        .or_else(|| kept.as_deref().and_then(Lang::of_tag))
+        .or_else(|| stored.as_deref().and_then(Lang::of_tag))
         .or_else(|| platform::languages().iter().find_map(|l| Lang::of_tag(l)))
         .unwrap_or_default();
     let projector = query.value("profile") == Some("projector");
-    let kept = platform::load("theme");
+    let stored = platform::load("theme");
     let dark = platform::matches_media("(prefers-color-scheme: dark)");
     let theme = query
         .value("theme")
         .and_then(Theme::from_id)
-        .or_else(|| kept.as_deref().and_then(Theme::from_id))
+        .or_else(|| stored.as_deref().and_then(Theme::from_id))
         .unwrap_or(if dark { Theme::Dark } else { Theme::Light });
     let still = query.value("motion") == Some("reduced")
         || platform::matches_media("(prefers-reduced-motion: reduce)");
     Settings {
         lang,
-        // A wall needs the contrast of white.
+        // A projector needs the contrast of the light theme.
         theme: if projector { Theme::Light } else { theme },
         projector,
         embedded: query.value("embed") == Some("yes"),
@@ -152,13 +152,13 @@ fn settings() -> Settings {
 
 impl Component for App {
     type Message = Event;
-    type Properties = Opening;
+    type Properties = AppProps;
 
     fn create(ctx: &Context<Self>) -> Self {
         let settings = settings();
         let search = platform::query();
         let seed = Query(&search).value("seed").and_then(|s| s.parse().ok());
-        let words = Messages::parse(settings.lang, ctx.props().text.clone());
+        let messages = Messages::parse(settings.lang, ctx.props().text.clone());
         let page = Page::new(settings, seed.unwrap_or_else(platform::random_seed))
             .expect("the built-in plan always starts");
         let link = ctx.link().clone();
@@ -172,26 +172,26 @@ impl Component for App {
         ctx.link().send_message(Event::Page(Msg::UrlChanged(platform::fragment())));
         let link = Rc::new(RefCell::new(ctx.link().clone()));
         platform::every_frame(move |ms| link.borrow().send_message(Event::Frame(ms)));
-        fetch_facts(ctx, words.lang());
+        fetch_facts(ctx, messages.lang());
         let now = platform::now_ms();
         Self {
-            asked: words.lang(),
+            requested_lang: messages.lang(),
             page,
-            words,
+            messages,
             canvas: NodeRef::default(),
             other: NodeRef::default(),
             last_frame: now,
-            last_look: now,
+            last_refresh: now,
             painted: false,
             focus_console: false,
-            has_card: false,
-            keeping: BTreeMap::new(),
+            has_dialog: false,
+            pending_writes: BTreeMap::new(),
             notice: None,
             logs: explain::LogReader::default(),
             drill_worker: Worker::default(),
             drill_reveal: None,
             shell_worker: Worker::default(),
-            on_shelf: false,
+            shows_situations: false,
             repair: None,
             class_frame,
             read: (0, Tab::Node, None, 0),
@@ -204,7 +204,7 @@ impl Component for App {
             Event::Frame(ms) => {
                 let redraw = self.frame(ms);
                 for cmd in core::mem::take(&mut self.page.deferred) {
-                    self.carry_out(ctx, cmd);
+                    self.execute(ctx, cmd);
                 }
                 return redraw;
             }
@@ -217,37 +217,37 @@ impl Component for App {
                 }
                 let Some(msg) = keys::shortcut_message(&key, &self.page) else { return false };
                 key.prevent_default();
-                self.say(ctx, msg);
+                self.dispatch(ctx, msg);
             }
             Event::Page(Msg::Lesson(LessonMsg::Pressed(press))) => {
                 if !core::mem::replace(&mut self.page.lesson.is_computing, true) {
                     let link = ctx.link().clone();
-                    let due = move || link.send_message(Event::Due(press));
-                    Timeout::new(SAID_AFTER_MS, due).forget();
+                    let due = move || link.send_message(Event::DelayedPress(press));
+                    Timeout::new(BUSY_DELAY_MS, due).forget();
                 }
             }
-            Event::Due(press) => {
+            Event::DelayedPress(press) => {
                 self.page.lesson.is_computing = false;
-                self.say(ctx, Msg::Lesson(LessonMsg::Pressed(press)));
+                self.dispatch(ctx, Msg::Lesson(LessonMsg::Pressed(press)));
             }
             Event::Page(msg @ Msg::Log(LogMsg::Response(_))) => {
                 self.logs.stop();
-                self.say(ctx, msg);
+                self.dispatch(ctx, msg);
             }
-            Event::Page(msg) => self.say(ctx, msg),
-            Event::Brought(files) if files.is_empty() => return false,
-            Event::Brought(files) => self.bring(ctx, files),
+            Event::Page(msg) => self.dispatch(ctx, msg),
+            Event::LogFilesAdded(files) if files.is_empty() => return false,
+            Event::LogFilesAdded(files) => self.add_log_files(ctx, files),
             Event::RecallLine(direction) => {
                 line_input::replace_with(|_| self.page.recall_line(direction));
                 return false;
             }
-            Event::Spoke(lang, text) => {
-                if lang == self.asked {
-                    self.words = Messages::parse(lang, text);
+            Event::MessagesLoaded(lang, text) => {
+                if lang == self.requested_lang {
+                    self.messages = Messages::parse(lang, text);
                 }
             }
         }
-        self.last_look = self.class_frame.now_ms();
+        self.last_refresh = self.class_frame.now_ms();
         self.paint(self.last_frame);
         true
     }
@@ -256,24 +256,24 @@ impl Component for App {
         let screen = ViewContext {
             page: &self.page,
             run: &self.page.run,
-            messages: &self.words,
+            messages: &self.messages,
             link: ctx.link(),
         };
         shell::shell(screen, &self.canvas, &self.other)
     }
 
     fn rendered(&mut self, _: &Context<Self>, _: bool) {
-        self.class_frame.sync(&self.page, &self.words);
+        self.class_frame.sync(&self.page, &self.messages);
         let settings = &self.page.settings;
-        // Two clusters side by side need the measures of a desk.
-        let wall = settings.is_projected() && self.page.run.beside.is_none();
-        let profile = if wall { "projector" } else { "desk" };
+        // Two clusters side by side need the desktop's sizes.
+        let is_projected = settings.is_projected() && self.page.run.beside.is_none();
+        let profile = if is_projected { "projector" } else { "desk" };
         platform::set_document_attributes(
             settings.lang.tag(),
             settings.theme.id(),
             profile,
             settings.reduced_motion,
-            &self.words.format("title", &[]),
+            &self.messages.format("title", &[]),
         );
         if let Some(focus) = self.drill_reveal.take() {
             drills::reveal(focus, settings.narrow);
@@ -284,30 +284,31 @@ impl Component for App {
             self.read = read;
             platform::scroll_to_top(".text-column");
             platform::scroll_to_top(".reading");
-            // Answers stand below what was asked.
+            // Show the newest reply.
             platform::scroll_to_end(".terminal");
             platform::scroll_to_end(".text-column:has(.typing :focus)");
             // On a phone the terminal lies below the buttons, and a task is about its answer.
             platform::scroll_to_end(".text-column:has(.terminal.steady:not(.empty)):has(.picked)");
         }
-        let shelf = matches!(page.route, Route::Situations { .. }) && !page.situations.is_empty();
-        if shelf && !core::mem::replace(&mut self.on_shelf, shelf) {
+        let is_situations =
+            matches!(page.route, Route::Situations { .. }) && !page.situations.is_empty();
+        if is_situations && !core::mem::replace(&mut self.shows_situations, is_situations) {
             platform::scroll_to("chosen");
         }
-        self.on_shelf = shelf;
+        self.shows_situations = is_situations;
         let repair = matches!(page.route, Route::Repairs { .. }).then(|| page.route.clone());
         if self.repair != repair {
             self.repair = repair;
             platform::scroll_to("repairs-title");
         }
-        let has_card = page.overlay.is_some();
-        if has_card && !core::mem::replace(&mut self.has_card, has_card) {
-            // So that its keys work in it at once: Page Down reads on.
+        let has_dialog = page.overlay.is_some();
+        if has_dialog && !core::mem::replace(&mut self.has_dialog, has_dialog) {
+            // Focus the dialog, so that Page Down scrolls it.
             platform::focus_id("overlay-close");
         }
-        self.has_card = has_card;
+        self.has_dialog = has_dialog;
         if core::mem::take(&mut self.focus_console) {
-            // Where somebody's own cluster is asked for, that is what is typed, or pasted.
+            // If the form for a pasted cluster is open, its field gets the focus.
             let id = if self.page.run.form.is_some() { "own" } else { "console-line" };
             platform::focus_id(id);
         }
@@ -321,9 +322,9 @@ impl App {
         let began = platform::now_ms();
         let budget = if self.page.playback.playing { BUDGET_MS } else { STILL_BUDGET_MS };
         let has_time = || platform::now_ms() - began < budget;
-        let redraw = self.page.frame(ms, passed, ms - self.last_look, has_time);
+        let redraw = self.page.frame(ms, passed, ms - self.last_refresh, has_time);
         if redraw {
-            self.last_look = ms;
+            self.last_refresh = ms;
         }
         self.paint(ms);
         redraw
@@ -354,27 +355,27 @@ impl App {
         paint::paint(&canvas, &dots, still, page, &page.run);
     }
 
-    fn say(&mut self, ctx: &Context<Self>, msg: Msg) {
-        let told = self.page.notice.clone();
+    fn dispatch(&mut self, ctx: &Context<Self>, msg: Msg) {
+        let old_notice = self.page.notice.clone();
         let cmds = self.page.update(msg);
         if !self.page.lesson.terminal.has_shell() {
             self.shell_worker.terminate();
         }
-        if self.page.notice != told {
-            // The clock of the last notice does not take this one away.
+        if self.page.notice != old_notice {
+            // Cancel the previous notice's timer, which would close this one.
             self.notice = None;
         }
         for cmd in cmds {
-            self.carry_out(ctx, cmd);
+            self.execute(ctx, cmd);
         }
         self.send_drill_job(ctx);
         let lang = self.page.settings.lang;
-        if core::mem::replace(&mut self.asked, lang) != lang {
+        if core::mem::replace(&mut self.requested_lang, lang) != lang {
             fetch_facts(ctx, lang);
             let link = ctx.link().clone();
             spawn_local(async move {
-                link.send_message(match messages(lang).await {
-                    Ok(text) => Event::Spoke(lang, text),
+                link.send_message(match fetch_messages(lang).await {
+                    Ok(text) => Event::MessagesLoaded(lang, text),
                     Err(error) => Event::Page(Msg::ShowNotice(Notice::error(error))),
                 });
             });
@@ -385,7 +386,7 @@ impl App {
         if !matches!(self.page.route, Route::Drills { .. }) {
             return self.drill_worker.terminate();
         }
-        let progress = self.kept(DRILLS_KEY).unwrap_or_default();
+        let progress = self.stored(DRILLS_KEY).unwrap_or_default();
         let environment = || Environment {
             progress,
             base_url: platform::url_with_suffix(""),
@@ -398,38 +399,38 @@ impl App {
         }
     }
 
-    fn bring(&mut self, ctx: &Context<Self>, files: Vec<platform::UserFile>) {
+    fn add_log_files(&mut self, ctx: &Context<Self>, files: Vec<platform::UserFile>) {
         let labels = self.logs.add(&self.page.log_explainer, files);
-        self.say(ctx, Msg::Log(LogMsg::FilesAdded(labels)));
+        self.dispatch(ctx, Msg::Log(LogMsg::FilesAdded(labels)));
     }
 
-    /// What is kept under a key, or is about to be.
-    fn kept(&self, key: &str) -> Option<String> {
-        let waiting = self.keeping.get(key).map(|(value, _)| value.clone());
+    /// The stored value of a key, including a pending write.
+    fn stored(&self, key: &str) -> Option<String> {
+        let waiting = self.pending_writes.get(key).map(|(value, _)| value.clone());
         waiting.or_else(|| platform::load(key))
     }
 
-    fn carry(&mut self, ctx: &Context<Self>, what: &ProgressTransfer) {
-        let (notice, cmds) = what.execute(&|key| self.kept(key));
+    fn transfer_progress(&mut self, ctx: &Context<Self>, what: &ProgressTransfer) {
+        let (notice, cmds) = what.execute(&|key| self.stored(key));
         (self.page.notice, self.notice) = (Some(notice), None);
         for cmd in cmds {
-            self.carry_out(ctx, cmd);
+            self.execute(ctx, cmd);
         }
     }
 
-    fn carry_out(&mut self, ctx: &Context<Self>, cmd: Cmd) {
+    fn execute(&mut self, ctx: &Context<Self>, cmd: Cmd) {
         match cmd {
             Cmd::Store(key, value) => {
                 let link = ctx.link().clone();
-                let (name, kept) = (key.clone(), value.clone());
+                let (name, stored) = (key.clone(), value.clone());
                 let write = move || {
                     if !platform::store(&key, &value) {
                         link.send_message(Event::Page(Msg::ShowNotice(Notice::StorageDenied)));
                     }
                 };
-                self.keeping.insert(name, (kept, Timeout::new(KEPT_AFTER_MS, write)));
+                self.pending_writes.insert(name, (stored, Timeout::new(STORE_DELAY_MS, write)));
             }
-            Cmd::TransferProgress(what) => self.carry(ctx, &what),
+            Cmd::TransferProgress(what) => self.transfer_progress(ctx, &what),
             Cmd::CloseNoticeLater => {
                 let link = ctx.link().clone();
                 let close = move || link.send_message(Event::Page(Msg::CloseNotice));
@@ -443,11 +444,11 @@ impl App {
                 self.shell_worker.send(*job, ctx.link().callback(respond));
             }
             Cmd::Download(name, text) => platform::download(&name, text.as_bytes()),
-            Cmd::Export(what) => files::save(what, &self.page, &self.words),
+            Cmd::Export(what) => files::save(what, &self.page, &self.messages),
             Cmd::Copy(text) => copy(ctx, &text),
-            // Some of it was a mistake on purpose: whoever pastes it should know.
+            // Some commands were mistakes on purpose, so add a warning.
             Cmd::CopyCommands(lines) => {
-                copy(ctx, &format!("# {}\n{lines}\n", t!(self.words, "typed-copy")));
+                copy(ctx, &format!("# {}\n{lines}\n", t!(self.messages, "typed-copy")));
             }
             Cmd::CopyEmbedCode(part) => {
                 let address = platform::url_with_suffix(&part);
@@ -465,9 +466,9 @@ impl App {
             Cmd::FocusNode(port) => platform::focus_node(port),
             Cmd::FocusConsole => self.focus_console = true,
             Cmd::FetchLesson { id, lang } => {
-                let kept = self.kept(&format!("lesson-{id}"));
+                let stored = self.stored(&format!("lesson-{id}"));
                 fetch(ctx, format!("lessons/{id}.{}", lang.id()), |lesson| {
-                    Msg::Lesson(LessonMsg::Loaded(Box::new(lesson), kept))
+                    Msg::Lesson(LessonMsg::Loaded(Box::new(lesson), stored))
                 });
             }
             Cmd::FetchSituations(lang) => {
@@ -475,10 +476,10 @@ impl App {
                 fetch(ctx, path, Msg::SituationsLoaded);
             }
             Cmd::ExplainLogs(lang) => {
-                self.logs.explain(&mut self.page.log_explainer, lang, ctx.link())
+                self.logs.explain(&mut self.page.log_explainer, lang, ctx.link());
             }
             Cmd::AddLogFile(log) => {
-                self.bring(ctx, Vec::from_iter(platform::UserFile::from_text(&log)))
+                self.add_log_files(ctx, Vec::from_iter(platform::UserFile::from_text(&log)));
             }
             Cmd::PollLiveCluster { since, after_ms } => {
                 let link = ctx.link().clone();
@@ -490,31 +491,27 @@ impl App {
                 };
                 Timeout::new(after_ms, ask).forget();
             }
-            Cmd::FetchMap(lang) => {
-                // What was achieved a moment ago counts.
-                let values = self.keeping.iter();
-                let waiting: Vec<(String, String)> =
-                    values.map(|(key, (value, _))| (key.clone(), value.clone())).collect();
-                fetch(
-                    ctx,
-                    format!("lessons/map.{}", lang.id()),
-                    move |entries: Vec<CourseEntry>| {
-                        let status = |entry: &CourseEntry| {
-                            let key = format!("lesson-{}", entry.id);
-                            let kept = waiting.iter().find(|(name, _)| *name == key);
-                            let kept = kept.map(|(_, value)| value.clone());
-                            let kept = kept.or_else(|| platform::load(&key));
-                            let progress = kept.and_then(|kept| Progress::decode(&kept, &entry.id));
-                            progress.map_or(LessonStatus::New, |progress| progress.status(entry))
-                        };
-                        let with_status = |entry| (status(&entry), entry);
-                        let entries = entries.into_iter().map(with_status);
-                        let entries = entries.map(|(status, entry)| (entry, status)).collect();
-                        Msg::Lesson(LessonMsg::MapLoaded(entries))
-                    },
-                );
-            }
+            Cmd::FetchMap(lang) => self.fetch_course_map(ctx, lang),
         }
+    }
+
+    fn fetch_course_map(&self, ctx: &Context<Self>, lang: Lang) {
+        // Progress that is not in storage yet counts, too.
+        let unsaved: BTreeMap<String, String> = self
+            .pending_writes
+            .iter()
+            .map(|(key, (value, _))| (key.clone(), value.clone()))
+            .collect();
+        let with_status = move |entry: CourseEntry| {
+            let key = format!("lesson-{}", entry.id);
+            let stored = unsaved.get(&key).cloned().or_else(|| platform::load(&key));
+            let progress = stored.and_then(|stored| Progress::decode(&stored, &entry.id));
+            let status = progress.map_or(LessonStatus::New, |progress| progress.status(&entry));
+            (entry, status)
+        };
+        fetch(ctx, format!("lessons/map.{}", lang.id()), move |entries: Vec<CourseEntry>| {
+            Msg::Lesson(LessonMsg::MapLoaded(entries.into_iter().map(with_status).collect()))
+        });
     }
 }
 
@@ -527,12 +524,12 @@ fn copy(ctx: &Context<App>, text: &str) {
     });
 }
 
-/// Asks for what depends on the version.
+/// Fetches the version facts.
 fn fetch_facts(ctx: &Context<App>, lang: Lang) {
     fetch(ctx, format!("facts/{}", lang.id()), move |all| Msg::VersionFactsLoaded(lang, all));
 }
 
-/// Fetches a file of the course and says that it came, or why not.
+/// Fetches and decodes a file of the course, and sends the result or the error to the model.
 fn fetch<T: serde::de::DeserializeOwned + 'static>(
     ctx: &Context<App>,
     path: String,

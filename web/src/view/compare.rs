@@ -196,7 +196,7 @@ fn describe_divergence(left: ViewContext<'_>, right: ViewContext<'_>) -> String 
     if let Some((at, what)) = action {
         return t!(w, "compare-one", seconds = at.to_string(), what = what);
     }
-    let Some((in_a, in_b)) = difference_summary(a, b, since, now) else {
+    let Some((in_a, in_b)) = first_differing_marks(a, b, since, now) else {
         return t!(w, "compare-same");
     };
     let at = in_a.into_iter().chain(in_b).map(|mark| mark.at).min().unwrap_or(since);
@@ -209,7 +209,7 @@ fn describe_divergence(left: ViewContext<'_>, right: ViewContext<'_>) -> String 
     }
 }
 
-fn difference_summary(
+fn first_differing_marks(
     a: &History,
     b: &History,
     since: Instant,

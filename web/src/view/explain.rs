@@ -72,7 +72,7 @@ pub(super) fn explain(cx: ViewContext<'_>) -> Html {
         Some(error) => t!(w, "explain-failed", error = error.to_string()),
     };
     // Files can be dropped anywhere. Dropped text keeps the browser's default handling.
-    let ondrop = cx.link.callback(|e: DragEvent| Event::Brought(UserFile::from_drop(&e)));
+    let ondrop = cx.link.callback(|e: DragEvent| Event::LogFilesAdded(UserFile::from_drop(&e)));
     html! {
         <main class="map logs" data-testid="explain" aria-busy={pasted.is_reading.to_string()} {ondrop} ondragover={|e: DragEvent| e.prevent_default()}>
             <h1 class="say">{ t!(w, "explain-title") }</h1>
@@ -104,8 +104,9 @@ fn field(cx: ViewContext<'_>) -> Html {
     let oninput = cx.link.callback(|e: InputEvent| {
         Event::Page(Msg::Log(LogMsg::Input(platform::value_of_input(&e))))
     });
-    let onpaste =
-        cx.link.callback(|e: yew::Event| Event::Brought(UserFile::from_paste(&e, FIELD_CHARS_MAX)));
+    let onpaste = cx
+        .link
+        .callback(|e: yew::Event| Event::LogFilesAdded(UserFile::from_paste(&e, FIELD_CHARS_MAX)));
     // Only Yew's own `html!` macro supports `defaultvalue`.
     html! {
         <textarea key={pasted.cleared} data-testid="log" spellcheck="false" aria-label={t!(w, "explain-title")} placeholder={t!(w, "explain-hint")} defaultvalue={pasted.log.clone()} {oninput} {onpaste} />
@@ -115,7 +116,7 @@ fn field(cx: ViewContext<'_>) -> Html {
 /// Renders the file picker, the chosen files and the reading status.
 fn file_picker(cx: ViewContext<'_>) -> Html {
     let (pasted, w) = (&cx.page.log_explainer, cx.messages);
-    let onchange = cx.link.callback(|e: yew::Event| Event::Brought(UserFile::from_input(&e)));
+    let onchange = cx.link.callback(|e: yew::Event| Event::LogFilesAdded(UserFile::from_input(&e)));
     let file = |(name, kb): &(String, u32)| {
         let name = if name.is_empty() { t!(w, "explain-text") } else { name.clone() };
         let size = if *kb < 2000 { format!("{kb} kB") } else { format!("{} MB", kb / 1000) };

@@ -76,10 +76,10 @@ pub(crate) struct ViewContext<'a> {
 }
 
 impl ViewContext<'_> {
-    /// A callback that says `msg`, whatever the event was.
+    /// A callback that sends `msg` and ignores the event.
     pub fn on<E>(&self, msg: Msg) -> Callback<E> {
         let msg = match msg {
-            // The numbers of records are those of one run: of the one beside it only the moment counts.
+            // Record numbers belong to one run. For the compared run, seek by time.
             Msg::Clock(ClockMsg::ToRecord(_, at)) if !core::ptr::eq(self.run, &self.page.run) => {
                 Msg::Clock(ClockMsg::To(at))
             }

@@ -72,19 +72,19 @@ pub(super) const fn tab_name(tab: Tab) -> &'static str {
     }
 }
 
-fn header(s: ViewContext<'_>) -> Html {
-    let (page, words) = (s.page, s.messages);
-    let place = |route: Route, text: String| {
+fn header(cx: ViewContext<'_>) -> Html {
+    let (page, messages) = (cx.page, cx.messages);
+    let nav_link = |route: Route, text: String| {
         let (here, href) = (page.route.id() == route.id(), route.fragment());
         html! { <a {href} class={here.then_some("here")} aria-current={here.then_some("page")}>{ text }</a> }
     };
     let lesson = page.lesson.player.as_ref().map(slotscope_tutorial::Player::lesson);
     let lesson = lesson.filter(|_| matches!(page.route, Route::Lesson { .. })).map(|lesson| {
-        let number = t!(words, "lesson-n", n = lesson.id.trim_start_matches('0'));
-        ("#/learn", t!(words, "learn"), number, lesson.title.clone())
+        let number = t!(messages, "lesson-n", n = lesson.id.trim_start_matches('0'));
+        ("#/learn", t!(messages, "learn"), number, lesson.title.clone())
     });
-    let drill = drills::header_title(s)
-        .map(|name| ("#/drills", t!(words, "drills"), t!(words, "drills"), name));
+    let drill = drills::header_title(cx)
+        .map(|name| ("#/drills", t!(messages, "drills"), t!(messages, "drills"), name));
     let title = lesson.or(drill).map(|(href, title, number, name)| {
         html! {
             <a class="lesson-name" {href} {title}>
@@ -95,7 +95,7 @@ fn header(s: ViewContext<'_>) -> Html {
     });
     let languages = Lang::ALL.into_iter().filter(|lang| *lang != page.settings.lang).map(|lang| {
         let id = format!("lang-{}", lang.id());
-        html! { <button data-testid={id} lang={lang.tag()} onclick={s.on(Msg::SetLang(lang))}>{ lang.name() }</button> }
+        html! { <button data-testid={id} lang={lang.tag()} onclick={cx.on(Msg::SetLang(lang))}>{ lang.name() }</button> }
     });
     html! {
         <header class="top">
@@ -107,28 +107,28 @@ fn header(s: ViewContext<'_>) -> Html {
                 if title.is_none() { <span>{ "Slotscope" }</span> }
             </a>
             if let Some(title) = title { { title } } else {
-                <nav aria-label={t!(words, "screens")}>
-                    { place(Route::Map, t!(words, "learn")) }
-                    { place(Route::Situations { id: None }, t!(words, "situations")) }
-                    { place(Route::Lab { run: None }, t!(words, "lab")) }
-                    // A phone has no room for it, nor has the lab beside its futures: there it is in the menu.
+                <nav aria-label={t!(messages, "screens")}>
+                    { nav_link(Route::Map, t!(messages, "learn")) }
+                    { nav_link(Route::Situations { id: None }, t!(messages, "situations")) }
+                    { nav_link(Route::Lab { run: None }, t!(messages, "lab")) }
+                    // Phones and the Lab have no room for this link, and show it in the menu.
                     if !page.settings.narrow && !matches!(page.route, Route::Lab { .. }) {
-                        { place(Route::Drills { id: None, run: None }, t!(words, "drills")) }
+                        { nav_link(Route::Drills { id: None, run: None }, t!(messages, "drills")) }
                     }
                 </nav>
             }
-            if matches!(page.route, Route::Lab { .. }) && !page.settings.narrow { { timeline::branch_selector(s) } }
+            if matches!(page.route, Route::Lab { .. }) && !page.settings.narrow { { timeline::branch_selector(cx) } }
             <span class="grow" />
             if matches!(page.route, Route::Lab { .. }) && !page.settings.narrow {
-                <button data-testid="share" onclick={s.on(Msg::Share)}>{ t!(words, "share") }</button>
+                <button data-testid="share" onclick={cx.on(Msg::Share)}>{ t!(messages, "share") }</button>
             }
             { for languages }
-            { menu(s) }
+            { menu(cx) }
         </header>
     }
 }
 
-/// Rare things.
+/// The ••• menu.
 fn menu(cx: ViewContext<'_>) -> Html {
     let (page, w) = (cx.page, cx.messages);
     let theme = match page.settings.theme {
@@ -232,7 +232,7 @@ fn offer(cx: ViewContext<'_>, notice: &Notice) -> Html {
 
 /// One sentence for each interesting event, for screen readers.
 fn announcement(cx: ViewContext<'_>) -> String {
-    // A lesson tells by itself what matters.
+    // A lesson's own text describes its events.
     if !matches!(cx.page.route, Route::Lab { .. }) {
         return String::new();
     }

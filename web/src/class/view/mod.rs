@@ -51,13 +51,13 @@ pub fn start(route: ClassRoute) {
     let props = PageProps { lang };
     match route {
         ClassRoute::Student => {
-            drop(Renderer::<StudentPage>::with_root_and_props(root, props).render())
+            drop(Renderer::<StudentPage>::with_root_and_props(root, props).render());
         }
         ClassRoute::Teacher => {
-            drop(Renderer::<TeacherPage>::with_root_and_props(root, props).render())
+            drop(Renderer::<TeacherPage>::with_root_and_props(root, props).render());
         }
         ClassRoute::Speaker => {
-            drop(Renderer::<SpeakerPage>::with_root_and_props(root, props).render())
+            drop(Renderer::<SpeakerPage>::with_root_and_props(root, props).render());
         }
     }
 }

@@ -121,7 +121,7 @@ impl GroupDrillView<'_> {
         let shortcuts = SHORTCUTS.into_iter().map(String::from).chain(ports).map(|text| {
             let (input, label) = (self.input.clone(), text.clone());
             let onclick = move |_| {
-                set_input_value(&input, format!("{} {text} ", input_value(&input)).trim_start())
+                set_input_value(&input, format!("{} {text} ", input_value(&input)).trim_start());
             };
             html! { <button type="button" {onclick}>{ label }</button> }
         });

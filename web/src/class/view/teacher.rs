@@ -138,7 +138,7 @@ impl Component for Projector {
         );
         let spotlight = self.spotlight.clone();
         let onpointermove = move |event: PointerEvent| {
-            move_spotlight(&spotlight, event.client_x(), event.client_y())
+            move_spotlight(&spotlight, event.client_x(), event.client_y());
         };
         html! {
             <div {class} {onpointermove}>
@@ -171,7 +171,7 @@ impl Projector {
         match cmd {
             Cmd::Frame(request) => self.page.send(request),
             Cmd::Publish(position) => {
-                link.send_future(async move { Msg::Published(api.send(&position).await) })
+                link.send_future(async move { Msg::Published(api.send(&position).await) });
             }
             // If one of these two fails, the screen does not change, and the teacher can click again.
             Cmd::Update(request) => spawn_local(async move { _ = api.send(&request).await }),

@@ -181,6 +181,18 @@ fn displayed_offset(cx: ViewContext<'_>, n: &NodeGlyph) -> Option<u64> {
     n.repl.filter(|_| is_shown && scene.nodes.iter().any(lags)).map(|repl| repl.offset)
 }
 
+/// The ports of the nodes that this one knows, if there are any.
+fn known_peers_label(cx: ViewContext<'_>, n: &NodeGlyph) -> Option<Html> {
+    let picture = &cx.run.picture;
+    let id = id_of(picture, n.host);
+    let peers = &picture.view(n.host)?.peers;
+    let others = peers.iter().filter(|peer| Some(peer.id) != id && !peer.handshake);
+    let mut ports: Vec<String> = others.map(|peer| picture.name(peer.id)).collect();
+    ports.sort_unstable();
+    let text = t!(cx.messages, "knows", ports = ports.join(" "));
+    (!ports.is_empty()).then(|| html! { <tspan class="unit">{ text }</tspan> })
+}
+
 /// Draws a node's labels, stacked below or beside it.
 fn node_labels(cx: ViewContext<'_>, n: &NodeGlyph, wait: Option<&ElectionWait>) -> Html {
     let (page, staging, w) = (cx.page, &cx.page.staging, cx.messages);
@@ -204,16 +216,7 @@ fn node_labels(cx: ViewContext<'_>, n: &NodeGlyph, wait: Option<&ElectionWait>) 
         });
     }
     if staging.shows(&Layer::Names) {
-        let id = id_of(&cx.run.picture, n.host);
-        let known = cx.run.picture.view(n.host).map(|view| {
-            let others = view.peers.iter().filter(|peer| Some(peer.id) != id && !peer.handshake);
-            let mut ports: Vec<String> = others.map(|peer| cx.run.picture.name(peer.id)).collect();
-            ports.sort_unstable();
-            ports.join(" ")
-        });
-        if let Some(known) = known.filter(|known| !known.is_empty()) {
-            lines.push(html! { <tspan class="unit">{ t!(w, "knows", ports = known) }</tspan> });
-        }
+        lines.extend(known_peers_label(cx, n));
     }
     lines.extend(slot_migration::label_lines(cx, n.host));
     lines.extend(version_label(cx, n));

@@ -107,6 +107,17 @@ fn node_slot_map(cx: ViewContext<'_>, row: u32, port: u16) -> Option<Html> {
     })
 }
 
+/// The badge with a slot range's config epoch.
+fn epoch_badge(cx: ViewContext<'_>, segment: &Segment, left: f64, y: f64, height: f64) -> Html {
+    let (text, side) = (cx.run.scene.frame.font_size, cx.run.scene.frame.font_size * 1.5);
+    html! {
+        <g class="flag" data-testid="flag" data-epoch={segment.epoch.to_string()}>
+            <rect x={(left + 4.0).to_string()} y={(y + 2.0).to_string()} width={side.to_string()} height={(height - 4.0).to_string()} rx="3" />
+            <text x={(left + 4.0 + side / 2.0).to_string()} y={(y + height / 2.0 + text * 0.26).to_string()}>{ segment.epoch }</text>
+        </g>
+    }
+}
+
 fn slot_range(cx: ViewContext<'_>, segment: &Segment, place: (f64, f64, f64, f64)) -> Html {
     let (page, w) = (cx.page, cx.messages);
     let (x, y, width, height) = place;
@@ -170,16 +181,7 @@ fn slot_range(cx: ViewContext<'_>, segment: &Segment, place: (f64, f64, f64, f64
             left + band_width - 8.0
         )
     });
-    // The badge with the range's config epoch.
-    let epoch_badge = (owner.is_some() && page.staging.shows(&Layer::Flags) && band_width > 74.0).then(|| {
-        let (text, side) = (cx.run.scene.frame.font_size, cx.run.scene.frame.font_size * 1.5);
-        html! {
-            <g class="flag" data-testid="flag" data-epoch={segment.epoch.to_string()}>
-                <rect x={(left + 4.0).to_string()} y={(y + 2.0).to_string()} width={side.to_string()} height={(height - 4.0).to_string()} rx="3" />
-                <text x={(left + 4.0 + side / 2.0).to_string()} y={(y + height / 2.0 + text * 0.26).to_string()}>{ segment.epoch }</text>
-            </g>
-        }
-    });
+    let shows_epoch = owner.is_some() && page.staging.shows(&Layer::Flags) && band_width > 74.0;
     let onclick = owner.map(|owner| {
         cx.link.callback(move |e: MouseEvent| {
             e.stop_propagation();
@@ -203,7 +205,7 @@ fn slot_range(cx: ViewContext<'_>, segment: &Segment, place: (f64, f64, f64, f64
             <rect class="band" x={left.to_string()} y={y.to_string()} width={band_width.to_string()} height={height.to_string()} rx={if band_width > 8.0 { "4" } else { "0" }} />
             if let Some(d) = texture { <path class="band-texture" {d} /> }
             <text class="band-name" x={middle.to_string()} y={text.to_string()} text-anchor="middle">{ label }</text>
-            { for epoch_badge }
+            if shows_epoch { { epoch_badge(cx, segment, left, y, height) } }
         </g>
     }
 }
