@@ -31,7 +31,7 @@ cargo lab [options]         build the program (and the page, if you changed it),
 cargo lab-build [--dev]     only build the page, into web/dist: any web server can hand out that folder, and
                             the next `cargo build --release` puts it into the program
 cargo lab-release           the program as one file that needs nothing else, and its archive for a release
-cargo lab-test [stage..]    everything that CI runs; or only the stages named
+cargo lab-test [stage..]    all tests and lints; or only the stages named
 cargo lab-test --list       the stages and what each is for
 cargo lab-test --from stage start at that stage (after a failure)
 cargo lab-test --only name  each test that has this in its name, with what it prints
@@ -40,7 +40,7 @@ cargo lab-bench failover    kill to first accepted write, beside redis-server
                             (cargo lab-bench --help lists the options)
 cargo lab-incidents         stage incidents with a known cause on real servers, and judge `slotscope explain`
                             by them (cargo lab-incidents --help says how)
-cargo lab-fuzz target [min] look for bytes that break a promise; the targets are the folders of
+cargo lab-fuzz target [min] fuzz one kind of input; the targets are the folders of
                             tests/fuzz/corpus
 cargo lab-help              this page
 
