@@ -7,9 +7,12 @@
 const CHUNK_SIZE = 1 << 18;
 
 // Implements the trait `worker::Files`. Only a worker may read files synchronously.
+/** @param {File[]} files */
 function readInChunks(files) {
   const reader = new FileReaderSync();
-  let file, offset;
+  /** @type {File | undefined} */
+  let file;
+  let offset = 0;
   return {
     remaining: () => files.length,
     nextFile() {
@@ -17,11 +20,12 @@ function readInChunks(files) {
       return file?.name;
     },
     nextChunk() {
-      if (offset < file.size) return new Uint8Array(reader.readAsArrayBuffer(file.slice(offset, (offset += CHUNK_SIZE))));
+      if (file && offset < file.size) return new Uint8Array(reader.readAsArrayBuffer(file.slice(offset, (offset += CHUNK_SIZE))));
     },
   };
 }
 
+/** @param {WebAssembly.Module} module */
 async function instantiate(module) {
   const bindings = await import("./slotscope-web.js");
   await bindings.default({ module_or_path: module });

@@ -45,6 +45,7 @@ async function deleteOldCaches() {
   await Promise.all(old.slice(0, -1).map((name) => caches.delete(name)));
 }
 
+/** @param {Request} request */
 async function page(request) {
   const late = new Promise((_, fail) => setTimeout(fail, TIMEOUT_MS));
   const response = await Promise.race([fetch(request, { cache: "no-cache" }), late]).catch(() => {});
@@ -52,6 +53,7 @@ async function page(request) {
   return (await (await caches.open(CACHE_NAME)).match(HOME)) ?? response ?? Response.error();
 }
 
+/** @param {Request} request */
 async function file(request) {
   return (await caches.match(request, { ignoreVary: true })) ?? fetch(request);
 }

@@ -16,7 +16,7 @@ jobs:
       fail-fast: false
       matrix:
         include:
-          - { name: lints, stages: format clippy docs workflows }
+          - { name: lints, stages: format javascript clippy docs workflows }
           - { name: cross, stages: cross }
           - { name: page, stages: clippy-web bundle purity }
           - { name: units, stages: program unit seeds }

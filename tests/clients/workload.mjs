@@ -125,7 +125,7 @@ async function heard(isSharded) {
             await listener.ssubscribe(channel);
             break;
           } catch (error) {
-            if (!/^MOVED/.test(error.message) || n > 200) throw error;
+            if (!error.message.startsWith("MOVED") || n > 200) throw error;
             channel = `${name}:${n}`;
           }
         }

@@ -7,7 +7,7 @@ use std::time::Instant;
 
 use anyhow::{Context as _, Result, bail};
 
-use crate::{build, conda, cross, embed, install, nextest, packages, run, wasm_std};
+use crate::{build, conda, cross, embed, install, javascript, nextest, packages, run, wasm_std};
 
 /// Which stages to run.
 #[derive(Clone, Debug, Default)]
@@ -42,6 +42,11 @@ const LAST_RELEASE: &str = "2e9e6517";
 
 const STAGES: &[Stage] = &[
     Stage { name: "format", description: "cargo fmt", run: Run::Step(format) },
+    Stage {
+        name: "javascript",
+        description: "lints and types of the JavaScript files",
+        run: Run::Step(javascript::check),
+    },
     Stage {
         name: "program",
         description: "the program and all tests compile",

@@ -11,6 +11,7 @@ mod embed;
 mod fuzz;
 mod incidents;
 mod install;
+mod javascript;
 mod lab;
 mod nextest;
 mod packages;
