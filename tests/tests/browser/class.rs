@@ -216,5 +216,8 @@ fn the_speaker_leads_a_lesson_from_the_notes() {
         await_text(&page, ".projector [data-testid='class-countdown']", ":").await;
         click(&page, &id("notes-back"), "").await;
         await_screen(&page, "agree", "told").await;
+        // A long poll returns immediately if the server cannot parse its revision.
+        let script = "return performance.getEntriesByType('resource').map((entry) => entry.name.split('?since=')[1]).find(Boolean);";
+        assert_eq!(page.run(script, vec![]).await, json!("0"));
     });
 }

@@ -41,10 +41,14 @@ impl Api {
         Self { key: platform::fragment().trim_start_matches('#').into() }
     }
 
-    /// Sends a GET request. `query` is empty or starts with `?`.
-    pub async fn get<T: Endpoint + DeserializeOwned>(&self, query: &str) -> Result<T, ApiError> {
-        fetch_json(self.configure(Request::get(&format!("../api/{}{query}", T::PATH))).build()?)
-            .await
+    /// Sends a GET request.
+    pub async fn get<T: Endpoint + DeserializeOwned>(
+        &self,
+        query: &[(&str, &str)],
+    ) -> Result<T, ApiError> {
+        // `gloo-net` appends `&` to a query that is already in the URL, which the server does not accept.
+        let request = Request::get(&format!("../api/{}", T::PATH)).query(query.iter().copied());
+        fetch_json(self.configure(request).build()?).await
     }
 
     /// Sends a POST request once.
@@ -77,9 +81,9 @@ impl Api {
 
     /// Long-polls and reports every result, until the server rejects the key.
     pub async fn poll<T: LongPoll>(self, on_result: Callback<Result<T, ApiError>>) {
-        let mut revision = 0;
+        let mut revision = 0_u64;
         loop {
-            let result = self.get::<T>(&format!("?since={revision}")).await;
+            let result = self.get::<T>(&[("since", revision.to_string().as_str())]).await;
             let delay = match &result {
                 Ok(view) => {
                     revision = view.revision();

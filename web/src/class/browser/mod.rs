@@ -36,7 +36,7 @@ pub(super) async fn run_job<J: Job>(worker: &Worker, job: J) -> Result<J::Output
 
 /// Downloads the results as a CSV file.
 pub(super) async fn save_results(api: Api, lang: Lang) {
-    if let Ok(ResultsCsv { csv }) = api.get(&format!("?lang={}", lang.id())).await {
+    if let Ok(ResultsCsv { csv }) = api.get(&[("lang", lang.id())]).await {
         let today = Date::new_0();
         let (year, month, day) = (today.get_full_year(), today.get_month() + 1, today.get_date());
         platform::download(

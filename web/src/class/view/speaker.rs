@@ -42,7 +42,7 @@ impl Component for SpeakerPage {
         platform::on_key(move |event| on_key.emit(event));
         // The notes are still useful if the facts fail to load.
         link.send_future_batch(async {
-            Api::for_teacher().get("").await.ok().map(Msg::FactsLoaded)
+            Api::for_teacher().get(&[]).await.ok().map(Msg::FactsLoaded)
         });
         let projector = Channel::open(link.callback(Msg::Snapshot));
         projector.send(&Action::RequestSnapshot);

@@ -45,7 +45,7 @@ pub(super) fn TeacherPage(&PageProps { lang }: &PageProps) -> Html {
     let response = use_state(|| None);
     let setter = response.setter();
     use_effect_with((), |()| {
-        spawn_local(async move { setter.set(Some(Api::for_teacher().get::<JoinInfo>("").await)) });
+        spawn_local(async move { setter.set(Some(Api::for_teacher().get::<JoinInfo>(&[]).await)) });
     });
     match (*response).clone() {
         None => Html::default(),
