@@ -1,9 +1,9 @@
-//! Which languages are there? The one list of them, for the page, the bundler, a class and the terminal.
+//! The list of languages, for the page, the bundler, a class and the terminal.
 //!
-//! A new language is a line in the list and a folder `web/locales/<id>`. Whatever it does not say yet is said in
-//! English: a message, a lesson, a situation, a step of a sheet, a speaker's note.
+//! A new language is one line here, and the files that `docs/translating.md` lists. Missing text is
+//! shown in English.
 
-/// Makes [`Lang`] of the list, so that no second one can fall behind.
+/// Defines [`Lang`] and its table from one list.
 macro_rules! languages {
     ($($lang:ident: $id:literal, $tag:literal, $name:literal, $thousands:literal, $script:ident;)+) => {
         /// A language that a learner can read.
@@ -24,7 +24,7 @@ macro_rules! languages {
 }
 
 languages! {
-    // In files and addresses; in HTML; its own name; what stands between thousands; how it is written.
+    // Id in files and URLs, HTML tag, native name, thousands separator, script.
     En: "en", "en", "English", ",", Spaced;
     Zh: "zh", "zh-CN", "中文", "", Han;
 }
@@ -32,7 +32,7 @@ languages! {
 /// How a language is written, as far as breaking a line has to know.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Script {
-    /// Blanks stand between words and between sentences.
+    /// Spaces separate words and sentences.
     Spaced,
     /// Chinese characters without blanks: a dictionary has to tell where words end.
     Han,
@@ -53,28 +53,28 @@ impl Default for Lang {
 }
 
 impl Lang {
-    /// The language in which everything is said, and which stands in for what another one lacks.
+    /// The fallback language, which has every message.
     pub const FIRST: Self = Self::En;
 
-    /// As addresses, storage and the names of files have it.
+    /// The id in URLs, storage and file names.
     #[must_use]
     pub const fn id(self) -> &'static str {
         ROWS[self as usize].id
     }
 
-    /// As the `lang` attribute has it.
+    /// The value of the HTML `lang` attribute.
     #[must_use]
     pub const fn tag(self) -> &'static str {
         ROWS[self as usize].tag
     }
 
-    /// As its readers call it.
+    /// The native name.
     #[must_use]
     pub const fn name(self) -> &'static str {
         ROWS[self as usize].name
     }
 
-    /// What stands between the thousands of a large number.
+    /// The thousands separator.
     #[must_use]
     pub const fn thousands(self) -> &'static str {
         ROWS[self as usize].thousands
@@ -86,7 +86,7 @@ impl Lang {
         ROWS[self as usize].script
     }
 
-    /// Back from [`Lang::id`].
+    /// The language with this [`Lang::id`].
     #[must_use]
     pub fn of_id(id: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|lang| lang.id() == id)

@@ -15,8 +15,8 @@ mod tick;
 mod view;
 
 pub use crate::cluster::state::majority;
+pub use crate::server::handlers::clients::{ClientClass, ClientView};
 pub use crate::server::jobs::Stage as MoveStage;
-pub use crate::server::rules::clients::{ClientClass, ClientView};
 pub use load::{Loaded, RdbLoad, RdbPart, Replay, ReplayError};
 pub use snapshot::{ElectionView, Health, MasterLink, MoveView, PeerView, ReplView, Snapshot};
 
@@ -41,9 +41,9 @@ use crate::{
         Ctx,
         atomic::{self, export},
         command::{self, Args, Outcome},
+        handlers::{clients, migrate, persistence, publish, replication, tracking},
         master_link,
         resp::ReplyBuf,
-        rules::{clients, migrate, persistence, publish, replication, tracking},
         state::ServerState,
     },
     slot::Slot,

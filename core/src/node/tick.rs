@@ -7,7 +7,7 @@ use crate::{
     },
     server::{
         Ctx, command,
-        rules::{expiry, migrate, persistence, replication},
+        handlers::{expiry, migrate, persistence, replication},
     },
 };
 

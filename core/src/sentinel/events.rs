@@ -14,7 +14,7 @@ use crate::{
     explain::{Reason, SentinelStep, SentinelVerdict},
     id::NodeId,
     io::Level,
-    server::{self, rules::publish},
+    server::{self, handlers::publish},
 };
 
 /// Logs an event, and publishes it unless its level is debug.

@@ -2,8 +2,8 @@
 
 use super::{
     Ctx,
+    handlers::{publish, replication, watch},
     pauses::{Purpose, Scope},
-    rules::{publish, replication, watch},
     state::ServerState,
 };
 use crate::{

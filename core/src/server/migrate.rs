@@ -1,6 +1,6 @@
 //! The state of MIGRATE commands in progress, and their cached connections.
 //!
-//! `rules/migrate` sends the keys and handles the replies. `pauses` postpones writes to those keys
+//! `handlers/migrate` sends the keys and handles the replies. `pauses` postpones writes to those keys
 //! in the meantime.
 
 use alloc::{

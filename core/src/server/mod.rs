@@ -15,8 +15,8 @@ pub(crate) mod session;
 pub(crate) mod state;
 pub(crate) mod store;
 // Layer 2: decisions.
+pub(crate) mod handlers;
 mod host;
-pub(crate) mod rules;
 // Layer 3: commands, and the command streams of replication and slot migration.
 pub(crate) mod atomic;
 pub mod command;

@@ -1,6 +1,6 @@
 //! Persistence state: the RDB file, the append only file (AOF), background jobs and errors.
 //!
-//! The logic is in `rules/persistence`.
+//! The logic is in `handlers/persistence`.
 
 use alloc::{string::String, vec::Vec};
 

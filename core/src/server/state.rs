@@ -1,4 +1,4 @@
-//! The state of the data server. The logic is in `rules` and `command`.
+//! The state of the data server. The logic is in `handlers` and `command`.
 
 use crate::{
     config::{Config, event},

@@ -8,7 +8,7 @@ use super::{
     Action, AppPlan, ClientPlan, HostIdx, NodePlan, Runs, check,
     conn::ConnEndRef,
     host::{Host, IP},
-    turn::Turn,
+    world_state::Turn,
 };
 use crate::{client::Value, endpoint::Addr};
 

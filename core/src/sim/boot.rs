@@ -6,7 +6,7 @@
 
 use alloc::string::ToString as _;
 
-use super::{HostIdx, Runs, What, turn::Turn};
+use super::{HostIdx, Runs, What, world_state::Turn};
 use crate::{
     Node, cluster::bus::NodeFlags, config::Config, io::Level, rng::Seed, sentinel::Start, time::Now,
 };

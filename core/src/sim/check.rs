@@ -23,7 +23,7 @@ use alloc::{
     vec::Vec,
 };
 
-use super::{HostIdx, Invariant, What, operator_actions::OperatorActions, turn::Turn};
+use super::{HostIdx, Invariant, What, operator_actions::OperatorActions, world_state::Turn};
 use crate::{
     config::Fsync,
     explain::{ElectionWait, ManualStep, ManualVerdict, Reason},

@@ -8,7 +8,7 @@ use alloc::{format, string::String, vec::Vec};
 use super::{
     HostIdx, What,
     host::{IP, Replies},
-    turn::Turn,
+    world_state::Turn,
 };
 use crate::{
     client::Value,

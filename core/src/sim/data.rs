@@ -12,7 +12,7 @@ use super::{
     disk::{Disk, SYNC_US},
     host::{Deferred, Host},
     queue::Event,
-    turn::Turn,
+    world_state::Turn,
 };
 use crate::{
     io::{Dataset, DatasetForm, DiskOrder, DiskReport, Effect, Input, JobId, Level},

@@ -14,7 +14,7 @@ use super::{
     digest::Digest,
     disk::Disk,
     queue::Event,
-    turn::Turn,
+    world_state::Turn,
 };
 use crate::{
     client::Value,

@@ -6,8 +6,8 @@
 
 use super::{
     HostIdx, MASTER_NAME,
-    turn::Turn,
     workload::{App, Job},
+    world_state::Turn,
 };
 use crate::{
     client::{Value, encode_command, router::SlotMap},

@@ -36,11 +36,11 @@ mod sweep;
 pub mod syntax;
 mod terminal;
 mod time_travel;
-mod turn;
 mod views;
 mod workload;
 mod workload_options;
 mod world;
+mod world_state;
 
 pub use act::FaultEffect;
 pub use check::{Losses, MARKS, name as reason_name};

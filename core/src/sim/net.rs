@@ -13,7 +13,7 @@ use super::{
     digest::Digest,
     host::Deferred,
     queue::Event,
-    turn::Turn,
+    world_state::Turn,
 };
 use crate::{
     endpoint::Addr,

@@ -5,7 +5,7 @@
 
 use alloc::{collections::VecDeque, vec::Vec};
 
-use super::{ClientEvent, HostIdx, What, turn::Turn};
+use super::{ClientEvent, HostIdx, What, world_state::Turn};
 
 /// The most writes tracked at once: without replicas, their number would only grow.
 const PENDING_MAX: usize = 2000;

@@ -6,7 +6,7 @@
 
 use alloc::{collections::BTreeMap, format};
 
-use super::{HostIdx, Invariant, turn::Turn};
+use super::{HostIdx, Invariant, world_state::Turn};
 use crate::{
     client::Value,
     id::NodeId,

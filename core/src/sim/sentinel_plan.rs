@@ -7,7 +7,7 @@ use super::{
     FlightKind, HostIdx, Runs, World,
     conn::{Conn, ConnEndRef},
     host::Host,
-    turn::{State, Turn},
+    world_state::{State, Turn},
 };
 use crate::{
     Node,

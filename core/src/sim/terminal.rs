@@ -6,7 +6,9 @@
 
 use alloc::{collections::BTreeMap, string::String, vec::Vec};
 
-use super::{HostIdx, What, conn::ConnEndRef, digest::Digest, host::IP, queue::Event, turn::Turn};
+use super::{
+    HostIdx, What, conn::ConnEndRef, digest::Digest, host::IP, queue::Event, world_state::Turn,
+};
 use crate::{
     client::{
         Value, encode_command,

@@ -6,7 +6,7 @@
 
 use alloc::{sync::Arc, vec::Vec};
 
-use super::{HostIdx, Record, What, turn::State};
+use super::{HostIdx, Record, What, world_state::State};
 use crate::time::Instant;
 
 /// How much of a run is recorded.

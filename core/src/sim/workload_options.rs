@@ -5,7 +5,7 @@
 
 use alloc::{format, string::String, vec, vec::Vec};
 
-use super::{AppPlan, HostIdx, turn::Turn, workload::App};
+use super::{AppPlan, HostIdx, workload::App, world_state::Turn};
 use crate::client::Value;
 
 /// Optional behaviour of an application.

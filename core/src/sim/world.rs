@@ -1,6 +1,6 @@
 //! [`World`], the public interface of the simulator.
 //!
-//! `turn` handles events, and `time_travel` keeps the records. Time advances through a queue of
+//! `world_state` handles events, and `time_travel` keeps the records. Time advances through a queue of
 //! events and a journal of actions. At any instant events come before actions, so that a replay
 //! applies each action to exactly the same state.
 
@@ -22,8 +22,8 @@ use super::{
     queue::{Event, Queue},
     terminal::{Program, Terminal},
     time_travel::{Checkpoints, Recorder, Watch},
-    turn::{State, Turn},
     workload::App,
+    world_state::{State, Turn},
 };
 use crate::{
     Node,

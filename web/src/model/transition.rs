@@ -16,8 +16,8 @@ use slotscope_tutorial::{Layer, Stop};
 use crate::{
     scene::{
         CommandExchange,
-        staging::command_exchanges,
         two_machines::{Ends, payload_label},
+        visible_layers::command_exchanges,
     },
     source::picture::host,
 };

@@ -76,7 +76,7 @@ pub enum DotKind {
 
 /// An end of a path.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum End {
+pub enum Endpoint {
     /// A machine.
     Node(HostIdx),
     /// An application, by its number.
@@ -86,8 +86,8 @@ pub enum End {
 #[derive(Clone, Copy, Debug)]
 struct Animation {
     kind: DotKind,
-    from: End,
-    to: End,
+    from: Endpoint,
+    to: Endpoint,
     start_ms: f64,
     duration_ms: f64,
     is_lost: bool,
@@ -170,8 +170,8 @@ impl MessageAnimations {
                 if elapsed < real { micros_to_ms(elapsed) / micros_to_ms(real) } else { 0.0 };
             self.add(Animation {
                 kind: DotKind::Message(hop.kind),
-                from: End::Node(hop.from),
-                to: End::Node(hop.to),
+                from: Endpoint::Node(hop.from),
+                to: Endpoint::Node(hop.to),
                 start_ms: screen_ms - duration_ms * progress,
                 duration_ms,
                 is_lost: hop.end.is_some_and(|(.., how)| how == HopEnd::Lost),
@@ -183,7 +183,7 @@ impl MessageAnimations {
 
     /// Animates an attempt to connect to a closed port, unless one is still running.
     pub fn add_refused_connection(&mut self, from: HostIdx, to: HostIdx, screen_ms: f64) {
-        let (from, to) = (End::Node(from), End::Node(to));
+        let (from, to) = (Endpoint::Node(from), Endpoint::Node(to));
         let is_same = |animation: &Animation| {
             animation.is_refused && (animation.from, animation.to) == (from, to)
         };
@@ -215,10 +215,10 @@ impl MessageAnimations {
         }
         for record in records {
             let What::Client { event, client } = &record.what else { continue };
-            let app = End::App(*client);
+            let app = Endpoint::App(*client);
             let (kind, from, to) = match event {
-                ClientEvent::Sent { to, .. } => (DotKind::Request, app, End::Node(*to)),
-                ClientEvent::Moved { to, .. } => (DotKind::Request, app, End::Node(*to)),
+                ClientEvent::Sent { to, .. } => (DotKind::Request, app, Endpoint::Node(*to)),
+                ClientEvent::Moved { to, .. } => (DotKind::Request, app, Endpoint::Node(*to)),
                 ClientEvent::Acked { .. }
                 | ClientEvent::Copied { .. }
                 | ClientEvent::Error { .. }
@@ -296,7 +296,7 @@ pub fn paused_dots(scene: &Scene, flights: &[Flight], now: Instant) -> Vec<Dot> 
             let whole = f.arrives_at.as_micros().saturating_sub(f.sent_at.as_micros()).max(1);
             let elapsed = now.as_micros().saturating_sub(f.sent_at.as_micros());
             let progress = (micros_to_ms(elapsed) / micros_to_ms(whole)).clamp(0.0, 1.0);
-            let ends = (End::Node(f.from), End::Node(f.to));
+            let ends = (Endpoint::Node(f.from), Endpoint::Node(f.to));
             dot(scene, DotKind::Message(f.kind), ends, progress, (None, Some(f.sent_at)))
         })
         .collect();
@@ -307,13 +307,13 @@ pub fn paused_dots(scene: &Scene, flights: &[Flight], now: Instant) -> Vec<Dot> 
 fn dot(
     scene: &Scene,
     kind: DotKind,
-    ends: (End, End),
+    ends: (Endpoint, Endpoint),
     progress: f64,
     (dead, sent_at): (Option<f64>, Option<Instant>),
 ) -> Option<Dot> {
     let (from, to) = path(scene, ends.0, ends.1)?;
     let flight = match ends {
-        (End::Node(from), End::Node(to)) => sent_at.map(|at| (from, to, at)),
+        (Endpoint::Node(from), Endpoint::Node(to)) => sent_at.map(|at| (from, to, at)),
         _ => None,
     };
     Some(Dot {
@@ -329,21 +329,21 @@ fn dot(
 
 /// The path between the edges of two glyphs. Each direction keeps to its right, so that they do not
 /// overlap.
-fn path(scene: &Scene, from: End, to: End) -> Option<((f64, f64), (f64, f64))> {
-    let end = |end: End| match end {
+fn path(scene: &Scene, from: Endpoint, to: Endpoint) -> Option<((f64, f64), (f64, f64))> {
+    let end = |end: Endpoint| match end {
         // From the middle of its upper edge.
-        End::App(n) => {
+        Endpoint::App(n) => {
             let program = scene.apps.iter().find(|(of, ..)| *of == n);
             program.map(|(_, x, _)| (*x, scene.frame_of(n).app_row.0 - 24.0, 2.0))
         }
-        End::Node(h) => scene.node(h).map(|n| {
+        Endpoint::Node(h) => scene.node(h).map(|n| {
             let (dx, dy) = partition_offset(scene, h);
             (n.position.x + dx, n.position.y + dy, n.position.r)
         }),
     };
     let ((x1, y1, r1), (x2, y2, r2)) = (end(from)?, end(to)?);
     if let Some(apart) = scene.two_machines.as_ref().filter(|apart| apart.has_machines)
-        && let (End::Node(a), End::Node(b)) = (from, to)
+        && let (Endpoint::Node(a), Endpoint::Node(b)) = (from, to)
         && apart.contains(a)
         && apart.contains(b)
     {
@@ -389,8 +389,8 @@ pub fn partition_offset(scene: &Scene, host: HostIdx) -> (f64, f64) {
 }
 
 /// The fraction of its path that a lost message travels.
-fn loss_point(scene: &Scene, from: End, to: End) -> f64 {
-    let (End::Node(a), End::Node(b)) = (from, to) else { return 0.9 };
+fn loss_point(scene: &Scene, from: Endpoint, to: Endpoint) -> f64 {
+    let (Endpoint::Node(a), Endpoint::Node(b)) = (from, to) else { return 0.9 };
     if scene.two_machines.is_some_and(|apart| apart.contains(a) && apart.contains(b)) {
         // Without power, nothing leaves the machine. Otherwise the message gets as far as the cut.
         let has_power = scene.node(a).is_some_and(|node| node.up);

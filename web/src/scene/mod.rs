@@ -11,9 +11,9 @@ pub mod owners;
 pub mod pen;
 pub mod reader_client;
 pub mod sentinels;
-pub mod staging;
 pub mod strip;
 pub mod two_machines;
+pub mod visible_layers;
 
 use slotscope_core::{
     id::NodeId,
@@ -26,8 +26,8 @@ pub use layout::{Circle, Frame, Position};
 pub use marks::{Ballot, ElectionWait, Halo, VoteState};
 pub use owners::Segment;
 pub use sentinels::SentinelSide;
-pub use staging::{CommandExchange, LayerData, Staging, parse_redirection};
 pub use two_machines::TwoMachines;
+pub use visible_layers::{CommandExchange, LayerData, Staging, parse_redirection};
 
 /// The current role of a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

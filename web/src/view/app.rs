@@ -8,7 +8,7 @@ use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 use super::{
-    ViewContext, class_frame::ClassFrame, drills, explain, files, keys, line_input, shell,
+    ViewContext, class_bridge::ClassBridge, drills, explain, files, keys, line_input, shell,
 };
 use crate::{
     i18n::{Lang, Messages},
@@ -89,7 +89,7 @@ pub(crate) struct App {
     shows_situations: bool,
     /// The repair procedure on the screen. When it changes, the page scrolls to the top.
     repair: Option<Route>,
-    class_frame: ClassFrame,
+    class_bridge: ClassBridge,
     /// Identifies the text on the screen. When it changes, the text scrolls to the top.
     read: (usize, Tab, Option<WhyQuestion>, u32),
 }
@@ -167,8 +167,9 @@ impl Component for App {
         platform::on_resize(move |narrow| link.send_message(Event::Page(Msg::Resized { narrow })));
         let link = ctx.link().clone();
         platform::on_key(move |key| link.send_message(Event::Key(key)));
-        let class_frame =
-            ClassFrame::new(ctx.link().callback(|request| Event::Page(Msg::FrameRequest(request))));
+        let class_bridge = ClassBridge::new(
+            ctx.link().callback(|request| Event::Page(Msg::FrameRequest(request))),
+        );
         ctx.link().send_message(Event::Page(Msg::UrlChanged(platform::fragment())));
         let link = Rc::new(RefCell::new(ctx.link().clone()));
         platform::every_frame(move |ms| link.borrow().send_message(Event::Frame(ms)));
@@ -193,13 +194,13 @@ impl Component for App {
             shell_worker: Worker::default(),
             shows_situations: false,
             repair: None,
-            class_frame,
+            class_bridge,
             read: (0, Tab::Node, None, 0),
         }
     }
 
     fn update(&mut self, ctx: &Context<Self>, event: Event) -> bool {
-        let Some(event) = self.class_frame.filter(event, &self.page) else { return false };
+        let Some(event) = self.class_bridge.filter(event, &self.page) else { return false };
         match event {
             Event::Frame(ms) => {
                 let redraw = self.frame(ms);
@@ -247,7 +248,7 @@ impl Component for App {
                 }
             }
         }
-        self.last_refresh = self.class_frame.now_ms();
+        self.last_refresh = self.class_bridge.now_ms();
         self.paint(self.last_frame);
         true
     }
@@ -263,7 +264,7 @@ impl Component for App {
     }
 
     fn rendered(&mut self, _: &Context<Self>, _: bool) {
-        self.class_frame.sync(&self.page, &self.messages);
+        self.class_bridge.sync(&self.page, &self.messages);
         let settings = &self.page.settings;
         // Two clusters side by side need the desktop's sizes.
         let is_projected = settings.is_projected() && self.page.run.beside.is_none();

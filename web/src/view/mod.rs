@@ -3,7 +3,7 @@
 mod album;
 mod app;
 mod attach;
-mod class_frame;
+mod class_bridge;
 mod clients;
 mod compare;
 mod console;

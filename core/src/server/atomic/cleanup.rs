@@ -10,7 +10,7 @@ use crate::{
     cluster::state::ClusterState,
     server::{
         Ctx,
-        rules::{replication, watch},
+        handlers::{replication, watch},
     },
 };
 

@@ -27,9 +27,9 @@ use crate::{
     server::{
         Ctx,
         command::{self, Args, Outcome},
+        handlers::{clients, persistence, replication},
         jobs::{Job, Stage},
         resp::{ReplyBuf, parse_i64},
-        rules::{clients, persistence, replication},
     },
 };
 

@@ -16,7 +16,7 @@ use super::{
 use crate::{
     cluster::state::ClusterState,
     id::ClientId,
-    server::{Ctx, pauses::Scope, resp::ReplyBuf, rules::persistence, session::ReplyMode},
+    server::{Ctx, handlers::persistence, pauses::Scope, resp::ReplyBuf, session::ReplyMode},
     slot::Slot,
 };
 

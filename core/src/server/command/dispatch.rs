@@ -20,8 +20,8 @@ use crate::{
     io::Level,
     server::{
         Ctx, atomic,
+        handlers::{replica_writes, replication, watch},
         resp::{Protocol, ReplyBuf},
-        rules::{replica_writes, replication, watch},
         session::ReplyMode,
     },
     slot::{Slot, key_slot},

@@ -12,7 +12,7 @@ use super::{
 };
 use crate::{
     config::event,
-    server::{Ctx, rules::notify},
+    server::{Ctx, handlers::notify},
     slot::key_slot,
 };
 

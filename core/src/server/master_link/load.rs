@@ -8,12 +8,12 @@ use crate::{
     server::{
         Ctx, atomic,
         formats::rdb::IMPORT_FIELD,
-        repl::{Phase, ReplId, Staging, Transfer},
-        rules::{
+        handlers::{
             persistence,
             replication::{disconnect_replicas, log_cached_master_discarded},
             watch,
         },
+        repl::{Phase, ReplId, Staging, Transfer},
     },
 };
 

@@ -21,11 +21,11 @@ use crate::{
     io::{DownReason, Effect, Exit, HangupReason, Level},
     server::{
         Ctx,
-        repl::{ErrorReply, LinkEvent, Phase, Repl, ReplId, SnapshotFraming, Transfer, wire},
-        rules::{
+        handlers::{
             persistence,
             replication::{disconnect_replicas, on_failover_reply, reset_master_link, send_ack},
         },
+        repl::{ErrorReply, LinkEvent, Phase, Repl, ReplId, SnapshotFraming, Transfer, wire},
         store::parse_db_index,
     },
 };

@@ -5,7 +5,7 @@
 //! between. A promoted replica starts a new history and keeps the old ID as its secondary ID, valid
 //! up to the offset of the switch, so that its former siblings can resync partially.
 //!
-//! Logic that produces effects is in `rules/replication`. The master's stream is applied in
+//! Logic that produces effects is in `handlers/replication`. The master's stream is applied in
 //! `master_link`.
 //!
 //! Spec: Redis replication ("How Redis replication works", "Partial resynchronization").
@@ -230,7 +230,7 @@ impl Repl {
         since.map(|since| now.ms_since(since) / 1000)
     }
 
-    /// The earliest moment at which `rules::replication::cron` has something to do.
+    /// The earliest moment at which `handlers::replication::cron` has something to do.
     pub fn next_deadline(&self) -> Instant {
         let waiting = self.failover.as_ref().filter(|failover| !failover.hands_over);
         let failover = waiting.map_or(Instant::NEVER, |failover| failover.until);

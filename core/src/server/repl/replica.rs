@@ -7,7 +7,7 @@
 //! ```
 //!
 //! [`Upstream::next`] turns received bytes into [`LinkEvent`]s. `master_link` and
-//! `rules/replication` act on them.
+//! `handlers/replication` act on them.
 //!
 //! Spec: Redis replication, PSYNC. Newlines may precede `+FULLRESYNC` and `+CONTINUE`. No CRLF
 //! follows the snapshot, and in the `$EOF:` form nothing follows it before the first ACK.

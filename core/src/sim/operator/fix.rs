@@ -10,7 +10,7 @@ use super::{Job, RETRY_MS, Step};
 use crate::{
     id::NodeId,
     node::Snapshot,
-    sim::{HostIdx, turn::Turn},
+    sim::{HostIdx, world_state::Turn},
     slot::{SLOTS, Slot},
 };
 

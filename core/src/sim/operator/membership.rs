@@ -9,7 +9,7 @@
 use alloc::format;
 
 use super::{Job, RETRY_MS, Refused, Step};
-use crate::sim::{HostIdx, turn::Turn};
+use crate::sim::{HostIdx, world_state::Turn};
 
 /// A job that failed this often is given up.
 const TRIES_MAX: u32 = 120;

@@ -19,7 +19,7 @@ use alloc::{
 };
 
 use self::{fix::Fix, membership::Leave, moves::Move};
-use super::{HostIdx, digest::Digest, queue::Event, turn::Turn};
+use super::{HostIdx, digest::Digest, queue::Event, world_state::Turn};
 use crate::{
     client::Value,
     node::{Node, Snapshot},

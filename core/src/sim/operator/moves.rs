@@ -19,7 +19,7 @@ use super::{Job, RETRY_MS, Refused, STEP_MS, Step};
 use crate::{
     client::Value,
     id::NodeId,
-    sim::{HostIdx, turn::Turn},
+    sim::{HostIdx, world_state::Turn},
     slot::Slot,
 };
 

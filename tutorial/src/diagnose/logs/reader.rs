@@ -18,7 +18,7 @@ use super::{
     secrets,
     server_name::{self, Heading},
     status, summary,
-    tally::{self, LogMessage, Tally},
+    tally::{self, ParsedLogLine, Tally},
     time,
     timeline::Timeline,
 };
@@ -58,7 +58,7 @@ struct LineParser {
     tally: Tally,
     file: File,
     /// A server's line that is held back, because it is unknown or may have been wrapped.
-    pending: Option<LogMessage>,
+    pending: Option<ParsedLogLine>,
     /// If the held line is as wide as a terminal, the text that wrapping removed: a space or
     /// nothing.
     wrap_separator: Option<&'static str>,
@@ -66,7 +66,7 @@ struct LineParser {
     first_files: BTreeMap<String, String>,
     /// A cache of unknown lines without a stamp, by their shape. Such lines are the slowest to look
     /// up, and a system log repeats them all day.
-    foreign: BTreeMap<Vec<u8>, LogMessage>,
+    foreign: BTreeMap<Vec<u8>, ParsedLogLine>,
     has_server: bool,
 }
 
@@ -187,13 +187,13 @@ impl LineParser {
         self.file.lines += 1;
         self.unpack(
             line.text,
-            &LogMessage { number: line.number, ..LogMessage::default() },
+            &ParsedLogLine { number: line.number, ..ParsedLogLine::default() },
             DEPTH_MAX,
         );
     }
 
     /// `outer` has the fields of the records that enclose `text`.
-    fn unpack(&mut self, text: &str, outer: &LogMessage, depth: u8) {
+    fn unpack(&mut self, text: &str, outer: &ParsedLogLine, depth: u8) {
         let line = clean(text);
         // A server's line may quote a record; then its stamp comes before any quote.
         let quotes = |(before, _): (&str, &str)| {
@@ -203,7 +203,7 @@ impl LineParser {
         if let Some(record) = record.filter(|_| depth > 0) {
             let before = line.split_once('{').map(|(prefix, _)| self.name(prefix));
             let named = record.who.map(|who| server_name::from_prefix(&clean(&who)));
-            let outer = LogMessage {
+            let outer = ParsedLogLine {
                 who: named
                     .or(before)
                     .filter(|who| !who.is_empty())
@@ -232,7 +232,7 @@ impl LineParser {
             let redacted = secrets::redact(envelope.text);
             let envelope =
                 Envelope { text: redacted.as_deref().unwrap_or(envelope.text), ..envelope };
-            let message = LogMessage { is_stamped: true, ..self.build_message(envelope, outer) };
+            let message = ParsedLogLine { is_stamped: true, ..self.build_message(envelope, outer) };
             self.wrap_separator = wrap_separator(&line).filter(|_| after.is_empty());
             match LINE_INDEX.find(&message.text).filter(|_| self.wrap_separator.is_none()) {
                 Some(found) => self.count(&message, Some(&found)),
@@ -248,7 +248,7 @@ impl LineParser {
         }
     }
 
-    fn parse_unstamped(&mut self, line: &str, outer: &LogMessage) {
+    fn parse_unstamped(&mut self, line: &str, outer: &ParsedLogLine) {
         if self.append_continuation(line) {
             return;
         }
@@ -335,7 +335,7 @@ impl LineParser {
         }
     }
 
-    fn count(&mut self, message: &LogMessage, found: Option<&LineMatch<'_>>) {
+    fn count(&mut self, message: &ParsedLogLine, found: Option<&LineMatch<'_>>) {
         self.file.has_server |=
             message.is_stamped || found.is_some_and(|found| found.is_distinctive);
         self.has_server |= self.file.has_server;
@@ -343,12 +343,12 @@ impl LineParser {
         self.tally.add(message, found);
     }
 
-    fn build_message(&mut self, envelope: Envelope<'_>, outer: &LogMessage) -> LogMessage {
+    fn build_message(&mut self, envelope: Envelope<'_>, outer: &ParsedLogLine) -> ParsedLogLine {
         let mut named = envelope.port.map_or_else(|| self.name(envelope.prefix), String::from);
         if named.is_empty() {
             named.clone_from(&outer.who);
         }
-        LogMessage {
+        ParsedLogLine {
             who: self.resolve_name(named),
             pid: envelope.pid.or(outer.pid),
             role: envelope.role.or(outer.role),

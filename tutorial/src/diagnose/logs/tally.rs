@@ -61,7 +61,7 @@ const ERROR_WORDS: [&str; 23] = [
 
 /// A message, with the fields of its prefix and stamp.
 #[derive(Clone, Debug, Default)]
-pub(super) struct LogMessage {
+pub(super) struct ParsedLogLine {
     pub(super) who: String,
     pub(super) pid: Option<u32>,
     pub(super) role: Option<char>,
@@ -114,7 +114,7 @@ impl Tally {
         self.writers.begin_file();
     }
 
-    pub(super) fn add(&mut self, message: &LogMessage, found: Option<&LineMatch<'_>>) {
+    pub(super) fn add(&mut self, message: &ParsedLogLine, found: Option<&LineMatch<'_>>) {
         self.report.lines += 1;
         // Names and times in the lines of other programs are ignored.
         let is_from_server = message.is_stamped || found.is_some();
@@ -182,7 +182,7 @@ impl Tally {
         Some(*index)
     }
 
-    fn known_group(&mut self, message: &LogMessage, found: &LineMatch<'_>) -> usize {
+    fn known_group(&mut self, message: &ParsedLogLine, found: &LineMatch<'_>) -> usize {
         let kind = found.kind;
         let value = |name: &str| {
             let (_, value) = found.captures.iter().find(|(capture, _)| *capture == name)?;
@@ -214,7 +214,7 @@ impl Tally {
         })
     }
 
-    fn unknown_group(&mut self, message: &LogMessage) -> Option<usize> {
+    fn unknown_group(&mut self, message: &ParsedLogLine) -> Option<usize> {
         self.report.unknown_lines += 1;
         let (group_indexes, key) =
             (self.group_indexes.entry(None).or_default(), shape(&message.text));
@@ -238,7 +238,7 @@ impl Tally {
 
     fn track(
         &mut self,
-        message: &LogMessage,
+        message: &ParsedLogLine,
         found: &LineMatch<'_>,
         author: Author,
         time_ms: Option<i64>,
@@ -276,7 +276,7 @@ impl Tally {
 }
 
 /// An empty group for an unknown line.
-fn new_group(message: &LogMessage) -> LineGroup {
+fn new_group(message: &ParsedLogLine) -> LineGroup {
     let time = message.time.as_ref().map_or("", |time| &time.time_of_day);
     LineGroup {
         weight: Weight::Unknown,

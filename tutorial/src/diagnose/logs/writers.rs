@@ -5,7 +5,7 @@
 //! jump back in time also starts another server. A process that starts after another has ended
 //! belongs to the same server.
 
-use super::tally::LogMessage;
+use super::tally::ParsedLogLine;
 
 /// Lines of one process come out of order by less than this.
 const JITTER_MS: i64 = 2000;
@@ -53,7 +53,7 @@ impl Writers {
     pub(super) fn identify(
         &mut self,
         name: usize,
-        message: &LogMessage,
+        message: &ParsedLogLine,
         ms: Option<i64>,
         id: &str,
     ) -> u32 {

@@ -12,8 +12,8 @@ use crate::{
     server::{
         Ctx,
         command::{Call, Outcome, error_text::LossyUtf8},
+        handlers::{clients, replication},
         resp::{Protocol, parse_i64},
-        rules::{clients, replication},
         session::{Mode, Session},
     },
 };

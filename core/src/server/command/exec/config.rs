@@ -9,7 +9,7 @@ use crate::{
     server::{
         Ctx,
         command::{Call, Outcome, checks::LOADING, error_text::LossyUtf8, exec::connection},
-        rules::persistence,
+        handlers::persistence,
         state::Stats,
     },
 };

@@ -6,8 +6,8 @@ use super::{is_keyword, pubsub};
 use crate::server::{
     Ctx,
     command::{Call, Outcome, error_text::LossyUtf8},
+    handlers::watch,
     resp::{Protocol, parse_i64},
-    rules::watch,
     session::{ReplyMode, Session},
     store::parse_db_index,
 };

@@ -10,8 +10,8 @@ use crate::{
     server::{
         Ctx,
         command::{Call, Propagate},
+        handlers::{notify, watch},
         resp::parse_i64,
-        rules::{notify, watch},
         session::KeyState,
         store::{Entry, parse_db_index},
     },

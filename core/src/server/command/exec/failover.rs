@@ -6,8 +6,8 @@ use super::{NOT_AN_INTEGER, is_keyword};
 use crate::server::{
     Ctx,
     command::Call,
+    handlers::replication::{self, FailoverOptions},
     resp::parse_i64,
-    rules::replication::{self, FailoverOptions},
 };
 
 /// `FAILOVER`

@@ -8,7 +8,7 @@ use crate::{
     server::{
         Ctx,
         command::{Call, Propagate},
-        rules::{notify, persistence},
+        handlers::{notify, persistence},
         store::{Key, Str, Value, glob},
     },
 };

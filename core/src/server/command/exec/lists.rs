@@ -12,8 +12,8 @@ use crate::{
     server::{
         Ctx,
         command::{Call, Propagate},
+        handlers::notify,
         resp::parse_i64,
-        rules::notify,
         store::{End, List},
     },
 };

@@ -1,4 +1,4 @@
-//! Parses MIGRATE. The transfer is in `rules/migrate`.
+//! Parses MIGRATE. The transfer is in `handlers/migrate`.
 
 use core::str;
 
@@ -13,9 +13,9 @@ use crate::{
     server::{
         Ctx,
         command::{Call, Outcome},
+        handlers::migrate,
         migrate::Task,
         resp::parse_i64,
-        rules::migrate,
         store::Key,
     },
 };

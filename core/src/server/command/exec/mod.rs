@@ -51,8 +51,8 @@ use crate::{
     config::event,
     server::{
         Ctx,
+        handlers::{self, notify},
         resp::parse_i64,
-        rules::{self, notify},
         store::{Collection, Entry, Value, ValueType},
     },
     slot::Slot,
@@ -82,7 +82,7 @@ fn wrong_subcommand(call: &mut Call<'_>) {
 fn expire_if_needed(ctx: &mut Ctx<'_>, call: &Call<'_>, key: &[u8]) -> Slot {
     let slot = call.slot_of(key);
     if ctx.state.store.is_expired(slot, key, call.expiry_clock(ctx)) {
-        rules::expiry::expire_on_access(
+        handlers::expiry::expire_on_access(
             ctx,
             slot,
             key,

@@ -6,7 +6,7 @@ use crate::{
     server::{
         Ctx,
         command::{Call, Outcome, checks::LOADING},
-        rules::persistence::{self, ShutdownOptions},
+        handlers::persistence::{self, ShutdownOptions},
     },
 };
 

@@ -1,4 +1,4 @@
-//! Pub/Sub: subscribing and publishing. Messages themselves are sent by `rules::publish`.
+//! Pub/Sub: subscribing and publishing. Messages themselves are sent by `handlers::publish`.
 //!
 //! A request gets one reply per channel, each with the client's subscription count. Channels and
 //! patterns are counted together, and shard channels separately.
@@ -11,8 +11,8 @@ use crate::{
     server::{
         Ctx,
         command::{Call, Propagate},
+        handlers::publish as publishing,
         resp::{Protocol, ReplyBuf},
-        rules::publish as publishing,
         session::{Kind, PubSub},
         store::glob,
     },

@@ -12,8 +12,8 @@ use crate::{
     server::{
         Ctx,
         command::{Call, Outcome},
+        handlers::replication::{self, SyncError, SyncRequest},
         resp::parse_i64,
-        rules::replication::{self, SyncError, SyncRequest},
     },
 };
 

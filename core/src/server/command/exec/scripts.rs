@@ -26,8 +26,8 @@ use super::{NOT_AN_INTEGER, info, is_keyword};
 use crate::server::{
     Ctx,
     command::{Args, Call, Command, extra_rows::EXTRA_ROWS, statistics, table::flag},
+    handlers::persistence,
     resp::parse_i64,
-    rules::persistence,
     script::{CachedScript, Ended, ScriptFlags, ScriptRun, Sha},
     state::ServerState,
 };

@@ -6,7 +6,7 @@ use crate::{
     server::{
         Ctx,
         command::{Call, Propagate},
-        rules::notify,
+        handlers::notify,
         store::Set,
     },
 };

@@ -13,8 +13,8 @@ use crate::{
     server::{
         Ctx,
         command::{Call, Propagate},
+        handlers::notify,
         resp::parse_i64,
-        rules::notify,
         store::{End, Hash, List, Str, Value, ValueType as _},
     },
 };

@@ -11,8 +11,8 @@ use crate::{
     server::{
         Ctx,
         command::{Call, Propagate},
+        handlers::notify,
         resp::parse_i64,
-        rules::notify,
         store::{Entry, Str, Value, ValueType as _},
     },
     time::UnixMillis,

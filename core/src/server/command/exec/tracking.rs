@@ -8,7 +8,7 @@ use crate::{
     server::{
         Ctx,
         command::{Args, Call, Command, error_text::LossyUtf8, table::flag},
-        rules::tracking as tracked_keys,
+        handlers::tracking as tracked_keys,
         session::{Mode, TrackingOptions},
     },
 };

@@ -21,8 +21,8 @@ use crate::{
             dispatch,
             table::{self, flag},
         },
+        handlers::watch as watching,
         resp::ReplyBuf,
-        rules::watch as watching,
         session::Transaction,
     },
 };

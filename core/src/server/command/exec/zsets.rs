@@ -14,8 +14,8 @@ use crate::{
     server::{
         Ctx,
         command::{Call, Propagate},
+        handlers::notify,
         resp::Protocol,
-        rules::notify,
         store::{End, ZSet},
     },
 };

@@ -20,8 +20,8 @@ use crate::{
     server::{
         Ctx,
         command::Call,
+        handlers::{replication, watch},
         resp::parse_i64,
-        rules::{replication, watch},
     },
 };
 

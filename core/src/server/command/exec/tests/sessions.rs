@@ -232,7 +232,7 @@ fn losing_a_slot_unsubscribes_its_shard_channels() {
     fixture.cluster.assign(key_slot(b"a"), other.unwrap());
     let mut ctx = Ctx { now: fixture.now(), state: &mut fixture.state, out: &mut fixture.out };
     let lost = core::mem::take(&mut fixture.cluster.lost_slots);
-    crate::server::rules::publish::unsubscribe_slots(&mut ctx, &lost);
+    crate::server::handlers::publish::unsubscribe_slots(&mut ctx, &lost);
     assert_eq!(
         fixture.take_pushes(),
         ["8 [\"sunsubscribe\" \"{a}1\" :1]", "8 [\"sunsubscribe\" \"{a}2\" :0]"]

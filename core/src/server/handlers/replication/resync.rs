@@ -11,9 +11,9 @@ use crate::{
     io::{Effect, Framing, Level},
     server::{
         Ctx,
+        handlers::persistence,
         repl::{Repl, ReplId, ReplconfInfo, Replica, ReplicaName, Stage},
         resp,
-        rules::persistence,
     },
 };
 

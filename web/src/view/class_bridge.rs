@@ -13,7 +13,7 @@ use crate::{
 
 /// The embedded page's end of the connection. Outside a class, it does nothing.
 #[derive(Default)]
-pub(super) struct ClassFrame {
+pub(super) struct ClassBridge {
     /// Whether the class page has sent a request.
     is_connected: bool,
     reported: Option<FrameState>,
@@ -25,7 +25,7 @@ pub(super) struct ClassFrame {
     _requests: Option<EventListener>,
 }
 
-impl ClassFrame {
+impl ClassBridge {
     pub(super) fn new(on_request: Callback<FrameRequest>) -> Self {
         let requests = iframe::listen(iframe::class_window, on_request);
         iframe::emit(&FrameEvent::Ready);

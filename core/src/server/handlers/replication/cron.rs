@@ -11,8 +11,8 @@ use crate::{
     io::{Effect, HangupReason, Level},
     server::{
         Ctx,
+        handlers::clients,
         repl::{Phase, Repl, ReplId, wire},
-        rules::clients,
     },
     time::Instant,
 };

@@ -15,8 +15,8 @@ use crate::{
     io::{Effect, Framing, Level},
     server::{
         Ctx,
+        handlers::clients,
         repl::{Replica, Stage},
-        rules::clients,
         script::Sha,
     },
 };

@@ -11,7 +11,7 @@ use crate::{
     config::event,
     server::{
         Ctx,
-        rules::{notify, watch},
+        handlers::{notify, watch},
         store::Key,
     },
     slot::key_slot,

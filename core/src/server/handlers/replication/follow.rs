@@ -12,8 +12,8 @@ use crate::{
     io::{Effect, HangupReason, Level, Purpose},
     server::{
         Ctx,
+        handlers::clients,
         repl::{Phase, ReplId, Upstream},
-        rules::clients,
     },
     time::Instant,
 };
