@@ -150,8 +150,8 @@ fn only_the_platform_modules_touch_the_system() {
     let system = ["rustix", "windows_sys", "sysinfo", "fs::rename"];
     let found = named_outside("native", &system, &["platform", "commands/drill/real"]);
     assert_none("only native/src/platform differs between systems", &found);
-    let found = named_outside("web", &["web_sys"], &["platform", "paint"]);
-    assert_none("only platform and paint touch the browser", &found);
+    let found = named_outside("web", &["web_sys"], &["platform", "paint", "class/browser"]);
+    assert_none("only platform, paint and class/browser touch the browser", &found);
 }
 
 #[test]

@@ -2,6 +2,7 @@
 
 mod api;
 mod channel;
+pub(super) mod dom;
 mod iframe;
 
 use std::cell::Cell;

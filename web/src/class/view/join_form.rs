@@ -1,16 +1,14 @@
 //! The form with which a student joins a class.
 
-use gloo_events::EventListener;
 use slotscope_tutorial::{
     Lang,
     class::protocol::{CODE_LEN, Join, MAX_NAME_CHARS},
 };
-use web_sys::HtmlElement;
 use yew::prelude::*;
 
 use crate::{
     class::{
-        browser::{input_value, set_input_value, switch_language},
+        browser::{dom, input_value, set_input_value, switch_language},
         student::STORED_NAME,
     },
     platform,
@@ -33,9 +31,7 @@ pub(super) fn JoinForm(props: &JoinFormProps) -> Html {
         set_input_value(&name, &platform::load(STORED_NAME).unwrap_or_default());
         fill_code_from_url(&code, &name);
         // Scanning the QR code while this page is open changes only the fragment.
-        let listener = web_sys::window().map(|window| {
-            EventListener::new(&window, "hashchange", move |_| fill_code_from_url(&code, &name))
-        });
+        let listener = dom::on_hash_change(move || fill_code_from_url(&code, &name));
         move || drop(listener)
     });
     let onsubmit = props.on_join.reform({
@@ -82,7 +78,5 @@ fn fill_code_from_url(code: &NodeRef, name: &NodeRef) {
         set_input_value(code, &from_url.to_uppercase());
     }
     let next = if input_value(code).is_empty() { code } else { name };
-    if let Some(input) = next.cast::<HtmlElement>() {
-        input.focus().ok();
-    }
+    dom::focus(next);
 }

@@ -2,7 +2,6 @@
 
 use slotscope_tutorial::class::notes::NoteText;
 use wasm_bindgen_futures::spawn_local;
-use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::{
@@ -14,7 +13,7 @@ use super::{
 };
 use crate::{
     class::{
-        browser::{self, Api, Channel},
+        browser::{self, Api, Channel, dom},
         format::display_name,
         speaker::{Cmd, Msg, Speaker},
         teacher::{Action, Snapshot},
@@ -231,7 +230,7 @@ impl SpeakerPage {
 
 /// The arrow keys work like a clicker too, except in a text field.
 fn clicker_direction(event: &KeyboardEvent) -> Option<Direction> {
-    let is_typing = event.target_dyn_into::<HtmlInputElement>().is_some();
+    let is_typing = dom::is_in_text_field(event);
     match event.key().as_str() {
         "ArrowRight" if !is_typing => Some(Direction::Forward),
         "ArrowLeft" if !is_typing => Some(Direction::Back),

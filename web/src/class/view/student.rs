@@ -4,13 +4,12 @@ use std::{cell::Cell, rc::Rc};
 
 use gloo_timers::callback::Timeout;
 use wasm_bindgen_futures::spawn_local;
-use web_sys::{Element, ScrollIntoViewOptions, ScrollLogicalPosition};
 use yew::{html::Scope, prelude::*};
 
 use super::{PageProps, clock::Countdown, join_form::JoinForm, student_drill::GroupDrillView};
 use crate::{
     class::{
-        browser::{Api, EmbeddedPage, set_input_value, unix_ms},
+        browser::{Api, EmbeddedPage, dom, set_input_value, unix_ms},
         student::{Cmd, GroupDrill, Msg, Student, Submission},
     },
     model::FrameEvent,
@@ -80,9 +79,7 @@ impl Component for StudentPage {
             question: &self.drill_question,
             on_input: link.callback(Msg::Drill),
         });
-        let onanimationend = |event: AnimationEvent| {
-            event.target_unchecked_into::<Element>().remove_attribute("data-flash").ok();
-        };
+        let onanimationend = |event: AnimationEvent| dom::end_flash(&event);
         html! {
             <div class="student" data-testid="class-student" data-state={state.status().id()}>
                 <header ref={&self.status_bar} class="status-bar" hidden={state.key.is_none()} {onanimationend}>
@@ -108,13 +105,8 @@ impl Component for StudentPage {
 
     fn rendered(&mut self, _: &Context<Self>, _: bool) {
         let question = self.state.group_drill.as_ref().and_then(GroupDrill::open_question);
-        if question.is_some()
-            && question != self.scrolled_to
-            && let Some(element) = self.drill_question.cast::<Element>()
-        {
-            let options = ScrollIntoViewOptions::new();
-            options.set_block(ScrollLogicalPosition::Nearest);
-            element.scroll_into_view_with_scroll_into_view_options(&options);
+        if question.is_some() && question != self.scrolled_to {
+            dom::scroll_into_view(&self.drill_question);
         }
         self.scrolled_to = question;
     }
@@ -161,11 +153,7 @@ impl StudentPage {
                 self.notice_timer =
                     Some(Timeout::new(NOTICE_MS, move || link.send_message(Msg::NoticeExpired)));
             }
-            Cmd::FlashStatus => {
-                if let Some(status_bar) = self.status_bar.cast::<Element>() {
-                    status_bar.set_attribute("data-flash", "").ok();
-                }
-            }
+            Cmd::FlashStatus => dom::flash(&self.status_bar),
             Cmd::ClearInput => set_input_value(&self.drill_input, ""),
         }
     }

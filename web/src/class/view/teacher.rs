@@ -7,7 +7,6 @@ use slotscope_tutorial::{
     class::protocol::{JoinInfo, TeacherUpdate},
 };
 use wasm_bindgen_futures::spawn_local;
-use web_sys::HtmlElement;
 use yew::{html::Scope, prelude::*};
 
 use super::{
@@ -20,7 +19,7 @@ use super::{
 };
 use crate::{
     class::{
-        browser::{self, Api, Channel, EmbeddedPage, run_job},
+        browser::{self, Api, Channel, EmbeddedPage, dom, run_job},
         teacher::{Action, AnswerDisplay, Cmd, DrillAction, Msg, Snapshot, Teacher},
     },
     model::{Direction, FrameEvent},
@@ -115,9 +114,7 @@ impl Component for Projector {
             }
             // A click outside a popover closes it, unless the click is in an iframe.
             Msg::Frame(FrameEvent::PointerDown) => {
-                if let Some(menu) = self.menu.cast::<HtmlElement>() {
-                    menu.hide_popover().ok();
-                }
+                dom::hide_popover(&self.menu);
                 return false;
             }
             _ => {}
@@ -273,7 +270,5 @@ fn address(join_info: &JoinInfo) -> Html {
 
 /// Sets the style directly, which saves rendering the whole window on each pointer move.
 fn move_spotlight(spotlight: &NodeRef, x: i32, y: i32) {
-    if let Some(element) = spotlight.cast::<HtmlElement>() {
-        element.style().set_property("--pointer", &format!("{x}px {y}px")).ok();
-    }
+    dom::set_style(spotlight, "--pointer", &format!("{x}px {y}px"));
 }
