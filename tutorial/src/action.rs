@@ -187,6 +187,8 @@ mod tests {
             ("kill 7003", ParseActionError::UnknownHost),
             ("kill x", ParseActionError::InvalidHost("x".into())),
             ("clock 7000 1h", ParseActionError::InvalidNumber("1h".into())),
+            ("clock 7000 5", ParseActionError::InvalidNumber("5".into())),
+            ("latency 7000 7001 20", ParseActionError::InvalidNumber("20".into())),
             ("move 16384 7000", ParseActionError::InvalidSlots),
             ("app evry 20ms", ParseActionError::UnknownAction),
             ("", ParseActionError::UnknownAction),

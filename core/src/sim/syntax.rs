@@ -1,7 +1,7 @@
 //! The text form of an [`Action`], shared by scenario files, lessons and drills.
 //!
 //! A host is written as its port (`7002`) or its index (`n2`). A duration has a unit: `8s`, `100ms`
-//! or `500us`.
+//! or `500us`. Only lines that name hosts by index, as scenario files do, may use a bare number.
 //!
 //! | line | effect |
 //! | --- | --- |
@@ -136,6 +136,14 @@ pub(super) fn parse_number<N: FromStr>(text: &str) -> Result<N, ParseActionError
     text.parse().map_err(|_| ParseActionError::InvalidNumber(text.into()))
 }
 
+/// Parses a duration without a unit. After a port it is an error: the author has forgotten the unit.
+fn parse_bare_duration<N: FromStr>(text: &str, host: &str) -> Result<N, ParseActionError> {
+    match parse_host_index(host) {
+        Ok(_) => parse_number(text),
+        Err(_) => Err(ParseActionError::InvalidNumber(text.into())),
+    }
+}
+
 /// Parses `n2`, without checking that the host exists.
 pub(super) fn parse_host_index(text: &str) -> Result<HostIdx, ParseActionError> {
     let index = text.strip_prefix('n').ok_or_else(|| ParseActionError::InvalidHost(text.into()))?;
@@ -189,13 +197,16 @@ fn parse_single(args: &[&str], hosts: Hosts<'_>) -> Result<Action, ParseActionEr
         }
         ["heal"] => Action::Heal,
         ["latency", a, b, time] => {
-            let us = parse_micros(time).map_or_else(|| parse_number(time), Ok);
+            let us = parse_micros(time).map_or_else(|| parse_bare_duration(time, a), Ok);
             Action::Latency(host(a)?, host(b)?, us?)
         }
         ["loss", a, b, permille] => Action::Loss(host(a)?, host(b)?, parse_number(permille)?),
         ["clock", target, time] => {
             let ms = parse_micros(time).map(|us| i64::from(us / 1000));
-            Action::ClockStep(host(target)?, ms.map_or_else(|| parse_number(time), Ok)?)
+            Action::ClockStep(
+                host(target)?,
+                ms.map_or_else(|| parse_bare_duration(time, target), Ok)?,
+            )
         }
         ["tell", target, command @ ..] => {
             let unquote = |arg: &&str| if *arg == "\"\"" { String::new() } else { (*arg).into() };
