@@ -24,7 +24,7 @@ const press = async (button, isDone = () => true) => {
   }
   // Pick a different option in each row.
   for (const action of [0, 1]) {
-    const pick = all('lesson-pick', `[data-deed="${action}"]`)[action];
+    const pick = all('lesson-pick', `[data-action="${action}"]`)[action];
     if (pick && place() === before) await press(pick);
   }
   if (place() === before) await press(all('lesson-main').pop(), () => place() !== before);

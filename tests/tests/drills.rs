@@ -159,7 +159,7 @@ fn verdict_section(printed: &str) -> &str {
 /// The impact of the second fault in the verdict.
 fn second_fault(printed: &str) -> &str {
     verdict_section(printed)
-        .split_once(&format!("{}: ", MESSAGES.text("same-blow")))
+        .split_once(&format!("{}: ", MESSAGES.text("second-fault")))
         .map_or("", |(_, cost)| cost)
 }
 

@@ -258,6 +258,7 @@ fn readers_are_told_in_plain_english() {
         "Whom",
         "whoever",
         "Whoever",
+        "blow",
         "mend",
         "mended",
         "anew",
@@ -271,7 +272,7 @@ fn readers_are_told_in_plain_english() {
     let is_read = |file: &File| {
         let is_text = ["tutorial/", "web/"].iter().any(|folder| file.path.starts_with(folder));
         // These hold ids, and lines of servers.
-        let others = ["/plan.txt", "versions/screens.txt"];
+        let others = ["/plan.txt"];
         is_text && !is_test_file(&file.path) && !others.iter().any(|end| file.path.ends_with(end))
     };
     let mut found = Vec::new();

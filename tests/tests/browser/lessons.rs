@@ -48,7 +48,7 @@ pub async fn advance(page: &Page, step: usize) -> bool {
     }
     // A screen with choices does not advance until each of its actions has been used.
     for action in ["0", "1"] {
-        let picks = with("lesson-pick", &[("data-deed", action)]);
+        let picks = with("lesson-pick", &[("data-action", action)]);
         if page.count(&picks).await > 0 && current_screen(page).await == before {
             // Pick a different option in each row.
             let press = "document.querySelectorAll(arguments[0])[Number(arguments[1])].click()";

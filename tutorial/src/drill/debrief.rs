@@ -214,7 +214,7 @@ impl Debrief {
             self.outcome
                 .findings
                 .second_fault
-                .map(|again| (messages.text("same-blow"), again.describe(messages))),
+                .map(|again| (messages.text("second-fault"), again.describe(messages))),
         ];
         rows.into_iter().flatten().collect()
     }

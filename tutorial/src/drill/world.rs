@@ -105,10 +105,10 @@ impl DrillWorld {
             // `--cluster call` sends one command to all servers, and that command may be read-only.
             Action::Manage(args) if args.len() > 2 && args[0] == "call" => {
                 !is_read_only(&args[2..])
-                    && Action::Command(HostIdx(0), args[2..].to_vec()).is_deed()
+                    && Action::Command(HostIdx(0), args[2..].to_vec()).is_mutating()
             }
             Action::Command(_, args) if is_read_only(args) => false,
-            other => other.is_deed(),
+            other => other.is_mutating(),
         };
         self.changes += u32::from(is_change);
         let reply = self.world.interject(action);
@@ -136,7 +136,7 @@ impl DrillWorld {
             {
                 let is_next = !finished.contains(&job);
                 finished.push(job);
-                if !is_next || fault.action.care() != FaultEffect::Mends {
+                if !is_next || fault.action.fault_effect() != FaultEffect::Mends {
                     continue;
                 }
             }

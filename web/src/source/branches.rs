@@ -60,7 +60,7 @@ impl Branches {
     /// Performs an action now. If the run has a known future, that is kept as a branch.
     pub fn act(&mut self, sim: &mut Sim, action: Action) {
         // A read-only action does not fork.
-        if !action.is_deed() {
+        if !action.is_mutating() {
             return sim.query(action);
         }
         if sim.has_future() && !sim.has_just_forked() {
@@ -85,7 +85,7 @@ impl Branches {
     pub fn set_aside(&mut self, old: Sim, known: usize) {
         let origin = core::mem::take(&mut self.current);
         let journal = old.world().journal();
-        if journal.iter().skip(known).any(|entry| entry.action.is_deed()) {
+        if journal.iter().skip(known).any(|entry| entry.action.is_mutating()) {
             let left_at = old.now();
             self.keep(Branch { origin, sim: old, left_at });
         }
@@ -233,7 +233,7 @@ pub fn first_difference<'h>(
 /// The time of the last action that changed the cluster, up to `now`.
 fn last_change(journal: &[TimedAction], now: Instant) -> Option<Instant> {
     let past = &journal[..journal.partition_point(|entry| entry.at <= now)];
-    past.iter().rev().find(|entry| entry.action.is_deed()).map(|entry| entry.at)
+    past.iter().rev().find(|entry| entry.action.is_mutating()).map(|entry| entry.at)
 }
 
 #[cfg(test)]

@@ -406,7 +406,7 @@ impl History {
     /// The kind of mark that a record gets, if any.
     fn mark_kind(&mut self, record: &Record) -> Option<MarkKind> {
         match &record.what {
-            What::Did(action) => action.is_deed().then_some(MarkKind::Action),
+            What::Did(action) => action.is_mutating().then_some(MarkKind::Action),
             What::Decided(reason) => mark::from_reason(reason),
             What::Violation(..) => Some(MarkKind::Violation),
             What::Client { client, event } => {

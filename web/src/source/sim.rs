@@ -234,7 +234,7 @@ impl Sim {
     pub fn has_just_forked(&self) -> bool {
         let now = self.now();
         let mut since = self.world.journal().iter().filter(|entry| entry.at >= now);
-        let is_new = |entry: &TimedAction| entry.at == now && entry.action.is_deed();
+        let is_new = |entry: &TimedAction| entry.at == now && entry.action.is_mutating();
         self.reached <= now
             && since.clone().any(|entry| is_new(entry) && !self.pinned.contains(entry))
             && since.all(|entry| entry.at == now || self.pinned.contains(entry))
@@ -287,7 +287,7 @@ impl Sim {
         let journal = self.world.journal();
         let first = journal.partition_point(|entry| entry.at < since).max(skip);
         let later = journal.get(first..).unwrap_or_default();
-        later.iter().map(|entry| &entry.action).find(|action| action.is_deed())
+        later.iter().map(|entry| &entry.action).find(|action| action.is_mutating())
     }
 
     fn collect_records(&mut self) {

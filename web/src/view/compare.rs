@@ -185,7 +185,7 @@ fn describe_divergence(left: ViewContext<'_>, right: ViewContext<'_>) -> String 
         let actions = |s: ViewContext<'_>| {
             let all = s.run.sim.world().journal().to_vec().into_iter();
             let upto = all.filter(move |one| one.at >= since && one.at <= now);
-            upto.filter(|one| one.action.is_deed()).collect::<Vec<_>>()
+            upto.filter(|one| one.action.is_mutating()).collect::<Vec<_>>()
         };
         let theirs = actions(other);
         let only =

@@ -443,7 +443,7 @@ fn action_button(
                         class={classes!("main", (!is_main || picked.is_some()).then_some("quiet"), (picked.as_ref() == Some(pick)).then_some("picked"))}
                         aria-pressed={(picked.as_ref() == Some(pick)).to_string()}
                         data-testid="lesson-pick"
-                        data-deed={at.to_string()}
+                        data-action={at.to_string()}
                         data-value={pick.clone()}
                         aria-label={format!("{label} {pick}")}
                         onclick={cx.on(press(vec![(picks.name.clone(), pick.clone())]))}

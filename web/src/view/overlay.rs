@@ -22,7 +22,7 @@ const KEYS: [(&str, &str); 19] = [
     ("E  ⇧E", "key-eyes"),
     ("M", "key-matrix"),
     ("/", "key-console"),
-    ("K R Z", "key-deeds"),
+    ("K R Z", "key-faults"),
     ("P X", "key-walls"),
     ("Ctrl+Z", "key-undo"),
     ("+ −  T", "key-zoom"),

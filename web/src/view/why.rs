@@ -341,7 +341,7 @@ pub(super) fn forecast_summary(cx: ViewContext<'_>) -> Html {
             <p class="change" data-testid="doom" data-since-us={since.as_micros().to_string()}>
                 <i class="swatch" />
                 { match describe_action_at(cx, since) {
-                    Some(deed) => t!(w, "doom-deed", at = since.to_string(), n = all, deed = deed),
+                    Some(action) => t!(w, "doom-action", at = since.to_string(), n = all, action = action),
                     None => t!(w, "doom-since", at = since.to_string(), n = all),
                 } }
                 if bad > 0 { { " " }{ t!(w, "doom-before", bad = bad, n = of) } }

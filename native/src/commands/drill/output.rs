@@ -35,7 +35,7 @@ pub(super) fn print_verdict(
     for (name, text) in numbers {
         print_line(&messages.format("pair", &[("name", name), ("what", text)]));
     }
-    let has_second_fault = numbers.iter().any(|(name, _)| *name == messages.text("same-blow"));
+    let has_second_fault = numbers.iter().any(|(name, _)| *name == messages.text("second-fault"));
     story
         .second_fault
         .iter()

@@ -15,7 +15,7 @@ you = You
 you-since = You, since the alert
 good-run = A good run
 doing-nothing = Doing nothing
-same-blow = A second blow, to test your repair
+second-fault = A second fault, to test your repair
 no-errors = no failed writes
 n-errors =
     { $n ->

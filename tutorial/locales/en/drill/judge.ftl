@@ -22,9 +22,9 @@ flaw-not-restarted = Not restarted yet: { $ports }.
 flaw-differs = { $ports } has a different `{ $name }` than the other servers.
 flaw-unwritten = The new `{ $name }` is not in the configuration file of { $ports }. A restart brings the old value back.
 flaw-unmet = This condition is not met: { $name }.
-flaw-again-down = After a second blow, the cluster has still not recovered after { $n } s.
-flaw-again-slow = After a second blow, the cluster needs { $n } s to recover.
-flaw-again-lost = A second blow costs { $n } confirmed writes.
+flaw-again-down = After a second fault, the cluster has still not recovered after { $n } s.
+flaw-again-slow = After a second fault, the cluster needs { $n } s to recover.
+flaw-again-lost = A second fault costs { $n } confirmed writes.
 flaw-lost =
     { $n ->
         [one] One confirmed write is gone. A good run keeps it.

@@ -76,7 +76,7 @@ page-errors =
 ## The debrief
 
 page-prices-left = Replaying your run without each line: { $n } to go…
-page-no-deeds = Nothing that you typed changed the cluster.
+page-no-changes = Nothing that you typed changed the cluster.
 page-from-here = Retry from here
 page-before-line = Go back to just before: { $line }
 page-see = See it happen
@@ -98,7 +98,7 @@ page-time = Time in the picture of the cluster
 page-turn-line = this line lost them
 page-turn = first write that was lost
 page-key-look = a look
-page-key-deed = a change
+page-key-change = a change
 page-key-failed = failed writes
 page-key-lost = lost writes, at the time of their OK
 page-key-before = before the alert, not counted

@@ -72,7 +72,7 @@ page-errors = 告警以来 { $n } 次错误
 ## The debrief
 
 page-prices-left = 正在逐行去掉命令重放：还剩 { $n } 行……
-page-no-deeds = 你没有敲过改动集群的命令。
+page-no-changes = 你没有敲过改动集群的命令。
 page-from-here = 从这里重来
 page-before-line = 回到这一行之前：{ $line }
 page-see = 看事情的经过
@@ -94,7 +94,7 @@ page-time = 集群画面的时间
 page-turn-line = 这一行让写入丢了
 page-turn = 第一次丢失的写入
 page-key-look = 查看
-page-key-deed = 改动
+page-key-change = 改动
 page-key-failed = 失败的写入
 page-key-lost = 丢失的写入（标在收到 OK 的时刻）
 page-key-before = 告警之前，不计入

@@ -328,7 +328,7 @@ impl Run {
 fn first_fault_us(sim: &Sim) -> i64 {
     let journal = || sim.world().journal().iter();
     let kill = journal().find(|entry| matches!(entry.action, Action::Kill(_)));
-    let fault = kill.or_else(|| journal().find(|entry| entry.action.is_deed()));
+    let fault = kill.or_else(|| journal().find(|entry| entry.action.is_mutating()));
     fault.map_or(0, |entry| entry.at.as_micros().cast_signed())
 }
 

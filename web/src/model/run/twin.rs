@@ -75,7 +75,7 @@ impl Run {
         let now = self.sim.now();
         let Some(twin) = self.twin_mut() else { return };
         twin.sim.seek(now);
-        if action.is_deed() {
+        if action.is_mutating() {
             twin.sim.act(action.clone());
         } else {
             twin.sim.query(action.clone());

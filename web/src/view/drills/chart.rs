@@ -110,7 +110,7 @@ impl Axis {
 pub(super) fn legend(extra: impl IntoIterator<Item = &'static str>, messages: Messages) -> Html {
     html! {
         <p class="key-row" aria-hidden="true">
-            for symbol in ["look", "deed", "failed", "before"].into_iter().chain(extra) {
+            for symbol in ["look", "change", "failed", "before"].into_iter().chain(extra) {
                 <span class={format!("of-{symbol}")}>{ messages.text(&format!("page-key-{symbol}")) }</span>
             }
         </p>

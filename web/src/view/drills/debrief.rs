@@ -67,7 +67,7 @@ pub(super) fn DebriefView(props: &Props) -> Html {
 fn prices(debrief: &Debrief, messages: Messages) -> Html {
     let status = match debrief.prices_left {
         0 if debrief.priced_lines.iter().all(|line| line.price.is_none()) => {
-            messages.text("page-no-deeds")
+            messages.text("page-no-changes")
         }
         0 => messages.text("prices-how"),
         left => messages.count("page-prices-left", left),
@@ -158,7 +158,7 @@ fn explanation(debrief: &Debrief, messages: Messages) -> Html {
                     for (label, impact) in &debrief.outcome.numbers { <dt>{ label }</dt><dd>{ impact }</dd> }
                 </dl>
                 if let Some(fault) = &debrief.second_fault {
-                    <p class="small-print">{ prose(&labelled(&messages.text("same-blow"), fault, messages)) }</p>
+                    <p class="small-print">{ prose(&labelled(&messages.text("second-fault"), fault, messages)) }</p>
                 }
             </section>
             <section>

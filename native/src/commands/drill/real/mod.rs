@@ -135,7 +135,9 @@ fn report<'a>(
     ];
     let numbers = [
         Some((messages.text("you-since"), findings.describe(messages))),
-        findings.second_fault.map(|again| (messages.text("same-blow"), again.describe(messages))),
+        findings
+            .second_fault
+            .map(|again| (messages.text("second-fault"), again.describe(messages))),
     ];
     let typed = real_drill.typed().into_iter();
     PostMortem {

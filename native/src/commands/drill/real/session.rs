@@ -123,7 +123,7 @@ impl RealDrill {
             // A stopped job still undoes its faults, so that no server stays frozen.
             let is_stopped =
                 fault.job.as_ref().is_some_and(|job| lock(&self.state).stopped_jobs.contains(job));
-            let result = if is_stopped && fault.action.care() != FaultEffect::Mends {
+            let result = if is_stopped && fault.action.fault_effect() != FaultEffect::Mends {
                 Ok(())
             } else {
                 self.act(&fault.action)
