@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 use crate::{
     class::{
-        browser::{dom, input_value, set_input_value, switch_language},
+        browser::{dom, input_value, switch_language},
         student::STORED_NAME,
     },
     platform,
@@ -26,14 +26,25 @@ pub(super) fn JoinForm(props: &JoinFormProps) -> Html {
     let lang = props.lang;
     let code = use_node_ref();
     let name = use_node_ref();
-    use_effect_with((code.clone(), name.clone()), |inputs| {
-        let (code, name) = inputs.clone();
-        set_input_value(&name, &platform::load(STORED_NAME).unwrap_or_default());
-        fill_code_from_url(&code, &name);
+    // The first render has both values. An effect can run later, and would overwrite what was typed.
+    let code_text = use_state(|| code_in_url().unwrap_or_default());
+    let name_text = use_state(|| platform::load(STORED_NAME).unwrap_or_default());
+    use_effect_with((code.clone(), name.clone(), code_text.setter()), |inputs| {
+        let (code, name, code_text) = inputs.clone();
+        dom::focus(if input_value(&code).is_empty() { &code } else { &name });
         // Scanning the QR code while this page is open changes only the fragment.
-        let listener = dom::on_hash_change(move || fill_code_from_url(&code, &name));
+        let listener = dom::on_hash_change(move || {
+            if let Some(text) = code_in_url() {
+                code_text.set(text);
+                dom::focus(&name);
+            }
+        });
         move || drop(listener)
     });
+    let track = |input: &NodeRef, text: &UseStateHandle<String>| {
+        let (input, text) = (input.clone(), text.setter());
+        move |_: InputEvent| text.set(input_value(&input))
+    };
     let onsubmit = props.on_join.reform({
         let (code, name) = (code.clone(), name.clone());
         move |event: SubmitEvent| {
@@ -54,14 +65,16 @@ pub(super) fn JoinForm(props: &JoinFormProps) -> Html {
             <label>
                 <span>{ tr!(lang, "join-code") }</span>
                 <input
-                    ref={code} name="code" data-testid="class-letters" maxlength={CODE_LEN.to_string()} required=true
+                    ref={&code} value={(*code_text).clone()} oninput={track(&code, &code_text)}
+                    name="code" data-testid="class-letters" maxlength={CODE_LEN.to_string()} required=true
                     autocomplete="off" autocapitalize="characters" spellcheck="false"
                 />
             </label>
             <label>
                 <span>{ tr!(lang, "join-name") }</span>
                 <input
-                    ref={name} name="name" data-testid="class-name" maxlength={MAX_NAME_CHARS.to_string()}
+                    ref={&name} value={(*name_text).clone()} oninput={track(&name, &name_text)}
+                    name="name" data-testid="class-name" maxlength={MAX_NAME_CHARS.to_string()}
                     autocomplete="off" placeholder={tr!(lang, "join-name-hint")}
                 />
             </label>
@@ -71,12 +84,8 @@ pub(super) fn JoinForm(props: &JoinFormProps) -> Html {
     }
 }
 
-/// Copies the join code from the URL fragment, if there is one, and focuses the next field to fill in.
-fn fill_code_from_url(code: &NodeRef, name: &NodeRef) {
-    let from_url: String = platform::fragment().chars().skip(1).take(CODE_LEN).collect();
-    if !from_url.is_empty() {
-        set_input_value(code, &from_url.to_uppercase());
-    }
-    let next = if input_value(code).is_empty() { code } else { name };
-    dom::focus(next);
+/// The join code in the URL fragment.
+fn code_in_url() -> Option<String> {
+    let code: String = platform::fragment().chars().skip(1).take(CODE_LEN).collect();
+    (!code.is_empty()).then(|| code.to_uppercase())
 }
