@@ -86,7 +86,7 @@ async fn handle_request(State(mut shared): State<SharedState>, request: Request)
             "This page answers to addresses of this machine only.\n",
         )
     } else if uri.path() != "/attach.json" {
-        file_response(&shared.assets, method, uri.path(), headers)
+        file_response(&shared.assets, method, uri, headers)
     } else if *method != Method::GET {
         text_response(StatusCode::METHOD_NOT_ALLOWED, "This page only shows the cluster.\n")
     } else {

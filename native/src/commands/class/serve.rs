@@ -157,15 +157,12 @@ async fn handle_request(
     } else {
         match head.uri.path() {
             "/" => Redirect::temporary("/class/").into_response(),
-            "/class/" => {
-                file_response(&class.assets, &head.method, "/class/index.html", &head.headers)
-            }
             path => match path.strip_prefix("/api/") {
                 Some(endpoint) => match handle_api(&class, peer, endpoint, &head, body).await {
                     Ok(body) => json_response(StatusCode::OK, &body),
                     Err(refusal) => refusal_response(refusal).await,
                 },
-                None => file_response(&class.assets, &head.method, path, &head.headers),
+                None => file_response(&class.assets, &head.method, &head.uri, &head.headers),
             },
         }
     };

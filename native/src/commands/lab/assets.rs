@@ -98,10 +98,11 @@ impl Assets {
         self.read(name)
     }
 
-    /// The file for `path` of a request; `accepted` is its `Accept-Encoding`.
+    /// The file for `path` of a request, which for a folder is its index; `accepted` is its `Accept-Encoding`.
     pub(super) fn find(&self, path: &str, accepted: &str) -> Option<Asset> {
         let name = path.trim_start_matches('/');
-        let name = if name.is_empty() { "index.html" } else { name };
+        let index = if name.is_empty() || name.ends_with('/') { "index.html" } else { "" };
+        let name = &format!("{name}{index}");
         if !self.contains(name) {
             return None;
         }
@@ -216,6 +217,7 @@ mod tests {
     fn text_types_have_a_charset() {
         assert_eq!(mime("a/b.js"), "text/javascript; charset=utf-8");
         assert_eq!(mime("style/tokens.css"), "text/css; charset=utf-8");
+        assert_eq!(mime("fonts/a.woff2"), "font/woff2");
         assert_eq!(mime("x"), "application/octet-stream");
     }
 }
