@@ -3,6 +3,7 @@
 // The bundler defines these at the top of the service worker.
 declare const BUILD: string;
 declare const FILES: string[];
+declare const PAGES: string[];
 
 // The bindings that wasm-bindgen generates from `src/main.rs`.
 declare module "*/slotscope-web.js" {
