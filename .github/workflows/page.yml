@@ -1,5 +1,4 @@
-# The page, for whoever has a browser and nothing else: what `cargo lab-build` makes is published as it is,
-# once all tests have passed.
+# Publishes what `cargo lab-site` makes on GitHub Pages, once all tests have passed.
 name: page
 on:
   push:
@@ -16,13 +15,22 @@ jobs:
     needs: test
     runs-on: ubuntu-latest
     timeout-minutes: 60
+    permissions:
+      contents: read
+      pages: read
     steps:
       - uses: actions/checkout@v6
       - uses: Swatinem/rust-cache@v2
-      - run: cargo lab-build
+      - id: pages
+        uses: actions/configure-pages@v5
+      - name: Install a Chinese font for the preview cards
+        run: sudo apt-get update && sudo apt-get install -y fonts-noto-cjk
+      - run: cargo lab-site --url "$SITE_URL"
+        env:
+          SITE_URL: ${{ steps.pages.outputs.base_url }}
       - uses: actions/upload-pages-artifact@v5
         with:
-          path: web/dist
+          path: target/site
   publish:
     needs: build
     runs-on: ubuntu-latest

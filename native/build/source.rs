@@ -67,8 +67,9 @@ fn list(root: &Path, name: &str, files: &mut Vec<String>) -> io::Result<()> {
     for entry in fs::read_dir(&path)? {
         let entry = entry?.file_name();
         let entry = entry.to_string_lossy();
-        let is_ignored = IGNORED.contains(&&*entry)
-            || entry.ends_with(".md") && !name.contains("lessons") && !name.contains("drills/");
+        // Markdown in the folders of `tutorial` is content. Elsewhere it is documentation.
+        let is_ignored =
+            IGNORED.contains(&&*entry) || entry.ends_with(".md") && !name.starts_with("tutorial/");
         if !is_ignored && !entry.starts_with('.') {
             list(root, &format!("{name}/{entry}"), files)?;
         }

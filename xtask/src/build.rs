@@ -30,9 +30,7 @@ pub fn build(flavour: Flavour) -> Result<PathBuf> {
         run::status(&format!("web/dist is up to date ({:.1} s)", started.elapsed().as_secs_f32()));
         return Ok(dist);
     }
-    let toolchain = wasm_std::ensure()?;
-    run::status("compiling the page to wasm");
-    let module = compile(toolchain, "slotscope-web", flavour)?;
+    let module = compile_page(flavour)?;
     embed::remove_dir(&fresh)?;
     run::status("binding and packing");
     let mut bundler = run::workspace_program("slotscope-bundler")?;
@@ -58,6 +56,13 @@ pub fn probe() -> Result<()> {
     let wasm = compile(wasm_std::ensure()?, "slotscope-probe", Flavour::Release)?;
     println!("{}", wasm.display());
     Ok(())
+}
+
+/// Compiles the page, and returns the path of its module.
+pub fn compile_page(flavour: Flavour) -> Result<PathBuf> {
+    let toolchain = wasm_std::ensure()?;
+    run::status("compiling the page to wasm");
+    compile(toolchain, "slotscope-web", flavour)
 }
 
 /// Compiles a package to WebAssembly, and returns the path of the module.

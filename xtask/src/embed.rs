@@ -9,12 +9,16 @@ use std::{
     path::{Path, PathBuf},
 };
 
-use anyhow::{Context as _, Result, ensure};
+use anyhow::{Context as _, Result, bail, ensure};
 
 use crate::{run, source};
 
 /// The file with the digest of the page's sources.
 pub const DIGEST_FILE: &str = "made-from";
+
+/// A published crate may have 10 MB. The page is compressed already, and the program's sources need
+/// the rest.
+const PAGE_MAX_BYTES: u64 = 9_000_000;
 
 fn folder() -> PathBuf {
     run::root().join("native/page")
@@ -34,7 +38,11 @@ pub fn update(dist: &Path) -> Result<()> {
     }
     let (page, fresh) = (folder(), folder().with_extension("new"));
     remove_dir(&fresh)?;
-    copy_gzipped(dist, &fresh)?;
+    let size = copy_gzipped(dist, &fresh)?;
+    if size > PAGE_MAX_BYTES {
+        remove_dir(&fresh)?;
+        bail!("the page has {size} bytes, and the program's package has room for {PAGE_MAX_BYTES}");
+    }
     fs::write(fresh.join(DIGEST_FILE), source::digest(&run::root())? + "\n")?;
     for name in [".gitattributes", "README.md"] {
         fs::copy(page.join(name), fresh.join(name)).with_context(|| format!("no {name}"))?;
@@ -78,22 +86,25 @@ fn assets(page: &Path) -> Result<BTreeMap<PathBuf, Vec<u8>>> {
     Ok(assets)
 }
 
-/// Copies one encoding of each file: gzip, which browsers also accept over plain HTTP.
-fn copy_gzipped(from: &Path, to: &Path) -> Result<()> {
+/// Copies one encoding of each file: gzip, which browsers also accept over plain HTTP. Returns the
+/// number of bytes.
+fn copy_gzipped(from: &Path, to: &Path) -> Result<u64> {
+    let mut size = 0;
     fs::create_dir_all(to).with_context(|| format!("cannot make {}", to.display()))?;
     for entry in fs::read_dir(from).with_context(|| format!("cannot list {}", from.display()))? {
         let (path, name) = entry.map(|entry| (entry.path(), entry.file_name()))?;
         let name = name.to_string_lossy();
         if path.is_dir() {
-            copy_gzipped(&path, &to.join(&*name))?;
+            size += copy_gzipped(&path, &to.join(&*name))?;
         } else if !name.starts_with('.')
             && !name.ends_with(".br")
             && !from.join(format!("{name}.gz")).exists()
         {
-            fs::copy(&path, to.join(&*name)).with_context(|| format!("cannot copy {name}"))?;
+            size +=
+                fs::copy(&path, to.join(&*name)).with_context(|| format!("cannot copy {name}"))?;
         }
     }
-    Ok(())
+    Ok(size)
 }
 
 /// Removes a folder that may not be there.

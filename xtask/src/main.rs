@@ -17,6 +17,7 @@ mod nextest;
 mod packages;
 mod release;
 mod run;
+mod site;
 #[path = "../../native/build/source.rs"]
 mod source;
 mod wasm_std;
@@ -31,6 +32,8 @@ cargo lab [options]         build the program (and the page, if you changed it),
                             (options go to `slotscope lab`; `cargo lab --help` lists them)
 cargo lab-build [--dev]     only build the page, into web/dist: any web server can hand out that folder, and
                             the next `cargo build --release` puts it into the program
+cargo lab-site --url URL    the site to publish at that address, with preview cards and a sitemap, in
+               [--out DIR]  target/site or in a new folder DIR
 cargo lab-release           the program as one file that needs nothing else, and its archive for a release
 cargo lab-test [stage..]    all tests and lints; or only the stages named
 cargo lab-test --list       the stages and what each is for
@@ -81,6 +84,7 @@ fn dispatch() -> Result<()> {
             "lab" => lab::lab(&std::env::args_os().skip(2).collect::<Vec<_>>()),
             "bench" => bench::bench(&std::env::args_os().skip(2).collect::<Vec<_>>()),
             "incidents" => incidents::incidents(&std::env::args_os().skip(2).collect::<Vec<_>>()),
+            "site" => site::build(parser),
             "release" => release::release(),
             "fuzz" => fuzz::fuzz(&std::env::args().skip(2).collect::<Vec<_>>()),
             "test" => checks::run(&test_options(parser)?),

@@ -51,6 +51,12 @@ pub const WINE: &[Requirement] = &[
     Requirement { program: "/usr/lib/wine/wine64", package: "wine64" },
 ];
 
+/// A Chinese font, for the browser and the preview cards.
+pub const CHINESE_FONT: Requirement = Requirement {
+    program: "/usr/share/fonts/opentype/noto/NotoSansCJK-Regular.ttc",
+    package: "fonts-noto-cjk",
+};
+
 /// A browser, its driver, and a Chinese font.
 pub const BROWSER: &[Requirement] = &[
     Requirement { program: "chromium", package: "chromium" },
@@ -59,10 +65,7 @@ pub const BROWSER: &[Requirement] = &[
         package: "chromium-headless-shell",
     },
     Requirement { program: "chromedriver", package: "chromium-driver" },
-    Requirement {
-        program: "/usr/share/fonts/opentype/noto/NotoSansCJK-Regular.ttc",
-        package: "fonts-noto-cjk",
-    },
+    CHINESE_FONT,
     // For axe-core, the accessibility audit.
     Requirement { program: "npm", package: "npm" },
 ];
