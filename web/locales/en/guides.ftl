@@ -1,0 +1,46 @@
+# The guides for teaching and installing. Backticks mark code.
+
+teach-title = Teach Redis Cluster
+teach-lead = Break a cluster in front of your class. Students predict each step on their phones, then watch what happens. Plans take 10 to 90 minutes.
+teach-lecture = A lecture
+teach-lecture-serve = Your laptop serves the class on the local network, without accounts and without the internet. It asks before it opens a port to that network.
+teach-lecture-join = Students scan a QR code, or type the address and four letters. Their phones follow your screen, and they answer each question before the run shows the result. This is tested with a class of forty.
+teach-lecture-results = To download the answers as a CSV file, choose “More”, then “Save the results”. Do that before you press Ctrl-C: a class is kept in memory only.
+teach-lecture-router = If all students reach you through one router, add `--behind-router`. Otherwise only four of them can join. To try a class alone, add `--bind 127.0.0.1`.
+teach-plans = Lesson plans
+teach-plans-text = The class offers these plans, and you can try each step here first. All lessons of the 45-minute plan, and the drill, have speaker's notes in a second window.
+teach-minutes = { $n } min
+teach-projector = Only a projector
+teach-projector-text = You don't need to install anything for this. Open the Lab and choose “Show on a projector” in its menu. A clicker then leads through a failover.
+teach-open-lab = Open the Lab
+teach-room = A lab room
+teach-room-sheets = Most lessons have a sheet of commands for real servers. The commands fit the student's shell, and use Redis or Valkey if one is installed. `sheet` prints the steps, and `verify` names the next one.
+teach-room-progress = Students who share a machine each take their own ports. On that machine, one table shows you how far they are:
+teach-material = Your own material
+teach-embed = You can put a lesson screen, the figure of an answer or a Lab run into your slides or your course page. Open it, choose “Share”, and copy the embed code.
+teach-write = Lessons and drills are text files. To write your own, read `docs/writing-lessons.md` and `docs/writing-drills.md` in the source code.
+
+install-title = Install Slotscope
+install-lead = One program with this site inside it. It also starts a Redis-compatible cluster on your machine, and it needs no network.
+install-source = Build it from source
+install-source-needs = You need Rust 1.95 and a C compiler, but no WebAssembly tools. In the folder with the source code, type:
+install-source-given = The build takes about five minutes. If somebody gave you the program, skip it and run `./slotscope` in the program's folder.
+install-get-source = Get the source code
+install-use = What you can run
+install-use-lab = Opens this site from your own machine.
+install-use-cluster = Starts a cluster of real processes, for `redis-cli` and your client library.
+install-use-explain = Explains a log, an error or the output of `CLUSTER NODES`.
+install-use-drill = Lets you practise an incident in your terminal.
+install-use-class = Serves a class on the local network.
+install-use-limit = Slotscope is for learning. Do not keep your data in it.
+install-errors = If the build fails
+install-error-linker = Install a C compiler: `apt-get install build-essential` on Debian and Ubuntu, `xcode-select --install` on macOS, or Visual Studio Build Tools with “Desktop development with C++” on Windows.
+install-error-download = Connect to the internet once, or copy the program from a machine of the same kind.
+install-error-rustc = Run `rustup update`.
+install-platforms = Platforms
+install-linux = All tests run on Debian 12.
+install-windows = Tested under Wine, not on Windows itself. Drills are always simulated, and there is no `unixsocket`. Sheets are printed for PowerShell or cmd.
+install-macos = The code is type-checked, but has never been run there. AirPlay Receiver usually has port 7000; Slotscope says so and names free ports.
+install-browser = Without installing
+install-browser-text = The course, the Lab and the drills run in your browser. When you open one of them, the browser saves this site in the background. After that, it also works offline.
+install-open-course = Open the course

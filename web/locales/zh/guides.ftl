@@ -1,0 +1,46 @@
+# The guides for teaching and installing. Backticks mark code.
+
+teach-title = 讲一堂 Redis 集群课
+teach-lead = 当着全班弄坏一个集群。学生先在手机上预测，再一起看结果。教案现成，从 10 分钟到 90 分钟都有。
+teach-lecture = 课堂教学
+teach-lecture-serve = 你的笔记本电脑就是局域网里的课堂服务器，不用注册账号，也不用连外网。向局域网开放端口之前，程序会先征求你的同意。
+teach-lecture-join = 学生扫二维码加入，也可以输入地址和四个字母。手机会跟随你的画面，每道题先作答，再看运行结果。测试用的是四十人的班级。
+teach-lecture-results = 选择「更多」里的「保存答题结果」，可以下载 CSV 文件。课堂数据只在内存里，请先保存，再按 Ctrl-C。
+teach-lecture-router = 如果学生都经过同一台路由器转发才连到你，请加上 `--behind-router`，否则只能加入四个人。想自己先试一遍，就加上 `--bind 127.0.0.1`。
+teach-plans = 教案
+teach-plans-text = 课堂自带下面几份教案，每一步都可以先在这里试。45 分钟教案的各课和值班演练配有讲稿，显示在另一个窗口里。
+teach-minutes = { $n } 分钟
+teach-projector = 只用投影仪
+teach-projector-text = 这种用法不用安装。打开实验台，在菜单里选择「投影模式」，就能用翻页笔一步步演示故障转移。
+teach-open-lab = 打开实验台
+teach-room = 上机实验
+teach-room-sheets = 大多数课都配有上机步骤，操作的是真实的服务器进程。命令会适配学生的 shell；装了 Redis 或 Valkey，就直接用它们。`sheet` 列出步骤，`verify` 提示下一步。
+teach-room-progress = 几个学生共用一台机器时，每人用一组端口。在这台机器上，一张表就能看到所有人的进度：
+teach-material = 自己的教材
+teach-embed = 课程的任意一屏、问答里的图、实验台的运行，都能嵌入你的幻灯片或课程网页。打开后选择「分享」，复制嵌入代码。
+teach-write = 课程和演练都是文本文件。想自己编写，请看源码里的 `docs/writing-lessons.md` 和 `docs/writing-drills.md`。
+
+install-title = 安装 Slotscope
+install-lead = 只有一个程序，内置整个网站，不用联网。它还能在你的机器上启动一个兼容 Redis 的集群。
+install-source = 从源码编译
+install-source-needs = 需要 Rust 1.95 和 C 编译器，不需要 WebAssembly 工具。在源码目录里执行：
+install-source-given = 编译大约需要五分钟。如果已经拿到编译好的程序，直接在它所在的目录运行 `./slotscope`。
+install-get-source = 获取源码
+install-use = 常用命令
+install-use-lab = 在本机打开这个网站。
+install-use-cluster = 用真实进程启动集群，`redis-cli` 和客户端库都能连接。
+install-use-explain = 解读日志、报错或 `CLUSTER NODES` 的输出。
+install-use-drill = 在终端里做故障演练。
+install-use-class = 在局域网里开一堂课。
+install-use-limit = Slotscope 是学习工具，不要用它保存业务数据。
+install-errors = 编译失败怎么办
+install-error-linker = 安装 C 编译器。Debian 和 Ubuntu 用 `apt-get install build-essential`，macOS 用 `xcode-select --install`。Windows 请安装 Visual Studio Build Tools，并勾选「使用 C++ 的桌面开发」。
+install-error-download = 联网一次，或者从同类机器上把程序复制过来。
+install-error-rustc = 执行 `rustup update`。
+install-platforms = 平台
+install-linux = 全部测试都在 Debian 12 上运行。
+install-windows = 只在 Wine 下测试过，没有在 Windows 上实测。演练只能模拟运行，也不支持 `unixsocket`。上机步骤按 PowerShell 或 cmd 的语法给出。
+install-macos = 代码通过了类型检查，还没有实际运行过。7000 端口通常由「隔空播放接收器」占用，Slotscope 会提示并给出空闲端口。
+install-browser = 不安装也能用
+install-browser-text = 课程、实验台和演练都在浏览器里运行。打开其中一个，浏览器就会在后台保存这个网站，之后断网也能用。
+install-open-course = 打开课程
