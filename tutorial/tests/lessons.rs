@@ -38,6 +38,23 @@ fn a_number_that_is_taken_is_an_error() {
     );
 }
 
+/// A typed number would be wrong as soon as a lesson is inserted.
+#[test]
+fn lessons_and_notes_refer_to_lessons_by_id() {
+    let typed = regex_lite::Regex::new(r"[Ll]essons? \d|\d 课").unwrap();
+    let folders = fs::read_dir(Path::new(env!("CARGO_MANIFEST_DIR")).join("lessons")).unwrap();
+    for file in folders.filter_map(|folder| fs::read_dir(folder.unwrap().path()).ok()).flatten() {
+        let text = fs::read_to_string(file.unwrap().path()).unwrap();
+        for line in text.lines().filter(|line| !line.starts_with("to: ")) {
+            assert!(!typed.is_match(line), "write [number:ID] in: {line}");
+            for rest in line.split("[number:").skip(1) {
+                let (id, _) = rest.split_once(']').unwrap();
+                assert!(slotscope_tutorial::course::number(id).is_some(), "{line}");
+            }
+        }
+    }
+}
+
 /// Also fails for a message that no file uses, such as that of a situation with inline text.
 #[test]
 fn worksheets_and_situations_use_exactly_the_messages_of_their_catalogs() {
@@ -71,7 +88,7 @@ fn shape(lesson: &Value) -> Value {
         }
         Value::Array(all) => all.iter().map(shape).collect(),
         Value::Object(all) => {
-            let words = ["lang", "title"];
+            let words = ["lang", "title", "subtitle"];
             let rest = all.iter().filter(|(key, _)| !words.contains(&key.as_str()));
             rest.map(|(key, value)| (key.clone(), shape(value))).collect()
         }

@@ -6,7 +6,7 @@
 //! say What to say.
 //! do What to do before the next click.
 //! ask A question that students often ask? = Its answer.
-//! # Offers a button that opens lesson 10.
+//! # Offers a button that opens the lesson with the id 10.
 //! go 10
 //! ```
 //!
@@ -22,7 +22,7 @@ use std::{
 use regex_lite::Regex;
 use serde::{Deserialize, Serialize};
 
-use crate::Lang;
+use crate::{Lang, course};
 
 /// The notes of one lesson in one language.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -189,7 +189,7 @@ impl NoteText {
             Regex::new(r"\[([^\]]+)\]\(fact:([a-z-]+)\)").expect("the pattern is valid")
         });
         Self {
-            text: FACT_LINK.replace_all(text, "$1").into_owned(),
+            text: course::expand_numbers(&FACT_LINK.replace_all(text, "$1")),
             facts: FACT_LINK.captures_iter(text).map(|link| link[2].to_owned()).collect(),
         }
     }

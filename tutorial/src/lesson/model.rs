@@ -4,6 +4,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::{
     action::BEGIN_AGAIN,
+    course,
     lesson::plan::{Highlight, Layer, Scene, ScreenPlan, Segment},
     text::Text,
 };
@@ -19,12 +20,14 @@ pub struct Lesson {
     pub title: String,
     /// The part of the course, from 1; 0 for the start story.
     pub part: u8,
-    /// The lesson that this one follows on the course map. `None`: it is sorted by its number.
+    /// For a lesson that `course.toml` does not list: the one that it follows. `None`: it ends its part.
     pub after: Option<String>,
     /// How long a learner takes.
     pub minutes: u16,
     /// The learning goal, in one sentence.
     pub goal: String,
+    /// A few words that the course map shows instead of the goal.
+    pub subtitle: Option<String>,
     /// Its worlds; the first is the main run.
     pub scenes: Vec<Scene>,
     /// Its screens, in order.
@@ -296,15 +299,23 @@ impl Lesson {
         self.scenes.iter().position(|scene| scene.name == name.unwrap_or_default())
     }
 
+    /// The number that readers see. A lesson that `course.toml` does not list shows its id.
+    #[must_use]
+    pub fn number(&self) -> usize {
+        course::number(&self.id).or_else(|| self.id.parse().ok()).unwrap_or_default()
+    }
+
     /// The lesson's entry on the course map.
     #[must_use]
     pub fn entry(&self) -> CourseEntry {
         CourseEntry {
             id: self.id.clone(),
+            number: self.number(),
             part: self.part,
             title: self.title.clone(),
             minutes: self.minutes,
             goal: self.goal.clone(),
+            subtitle: self.subtitle.clone(),
             screens: self.screens.iter().map(Screen::ids).collect(),
         }
     }
@@ -315,6 +326,8 @@ impl Lesson {
 pub struct CourseEntry {
     /// Two digits.
     pub id: String,
+    /// The number that readers see.
+    pub number: usize,
     /// The part of the course, from 1.
     pub part: u8,
     /// Its title.
@@ -323,6 +336,8 @@ pub struct CourseEntry {
     pub minutes: u16,
     /// The learning goal.
     pub goal: String,
+    /// A few words that the course map shows instead of the goal.
+    pub subtitle: Option<String>,
     /// For each screen, its id and then the ids of the screens that it replaces.
     pub screens: Vec<Vec<String>>,
 }

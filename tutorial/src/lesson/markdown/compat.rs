@@ -21,8 +21,8 @@ use crate::{
 
 static MESSAGES: Catalog = Catalog::new(&LOCALES, "lesson");
 
-/// Converted lessons go into the last part of the course.
-const PART: &str = "part: 4";
+/// Converted lessons go into the part about running a cluster.
+const PART: &str = "part: 5";
 /// The old format started at time 0. A converted lesson opens on a cluster that is already running.
 const OPEN: &str = "open 4s";
 /// Predicate fields that no longer exist, each with advice for the author.

@@ -28,18 +28,18 @@ pub struct LessonError {
 
 /// An error at a line of the text that is being parsed.
 #[derive(Debug)]
-pub(super) struct LineError {
+pub(crate) struct LineError {
     /// Counted from 1. Line 0 means the file as a whole.
-    pub(super) line: usize,
-    pub(super) cause: Box<Cause>,
+    pub(crate) line: usize,
+    pub(crate) cause: Box<Cause>,
 }
 
 impl LineError {
-    pub(super) fn at(line: usize, cause: impl Into<Cause>) -> Self {
+    pub(crate) fn at(line: usize, cause: impl Into<Cause>) -> Self {
         Self { line, cause: Box::new(cause.into()) }
     }
 
-    pub(super) fn in_file(self, file: &Path) -> LessonError {
+    pub(crate) fn in_file(self, file: &Path) -> LessonError {
         LessonError { file: file.into(), error: self }
     }
 }
@@ -59,7 +59,7 @@ impl From<LineError> for SourceError {
 
 /// The cause of a [`LessonError`].
 #[derive(Debug, thiserror::Error)]
-pub(super) enum Cause {
+pub(crate) enum Cause {
     #[error(transparent)]
     Io(#[from] io::Error),
     #[error(transparent)]
@@ -100,7 +100,7 @@ pub(super) enum Cause {
     UnknownKey { key: String, known: &'static str },
     #[error("`{0}` is missing")]
     MissingKey(&'static str),
-    #[error("a number from 1 to 4 expected")]
+    #[error("the number of a part in course.toml expected, from 1")]
     InvalidPart,
     #[error("a number of minutes expected")]
     InvalidMinutes,
@@ -229,6 +229,8 @@ pub(super) enum Cause {
     InvalidPort,
 
     // Situations.
+    #[error("one of {} expected", .0.join(", "))]
+    ExpectedOneOf(Vec<&'static str>),
     #[error("`ends 60s <predicate>` is missing")]
     MissingEnds,
     #[error("`ends 60s <predicate>`")]

@@ -4,7 +4,7 @@ use super::{Cause, LineError};
 use crate::lesson::model::Lesson;
 
 /// The front matter, the rest, and the line on which the rest begins.
-pub(super) fn split(text: &str) -> Result<(&str, &str, usize), LineError> {
+pub(crate) fn split(text: &str) -> Result<(&str, &str, usize), LineError> {
     let no_front = || LineError::at(1, Cause::NoFrontMatter);
     let rest = text.strip_prefix("---\n").ok_or_else(no_front)?;
     let (front, body) = rest.split_once("\n---\n").ok_or_else(no_front)?;
@@ -21,6 +21,7 @@ pub(super) fn parse(front: &str) -> Result<Lesson, LineError> {
         after: None,
         minutes: 0,
         goal: String::new(),
+        subtitle: None,
         scenes: Vec::new(),
         screens: Vec::new(),
         worksheet: Vec::new(),
@@ -33,6 +34,7 @@ pub(super) fn parse(front: &str) -> Result<Lesson, LineError> {
             "lang" => lesson.lang = value.into(),
             "title" => lesson.title = value.into(),
             "can" => lesson.goal = value.into(),
+            "subtitle" => lesson.subtitle = Some(value.into()),
             "after" => lesson.after = Some(value.into()),
             "part" => {
                 let part = value.parse().map_err(|_| Cause::InvalidPart);
@@ -43,7 +45,7 @@ pub(super) fn parse(front: &str) -> Result<Lesson, LineError> {
                 lesson.minutes = minutes.map_err(|cause| LineError::at(line, cause))?;
             }
             _ => {
-                let known = "id, lang, title, part, after, minutes, can";
+                let known = "id, lang, title, subtitle, part, after, minutes, can";
                 let cause = Cause::UnknownKey { key: key.into(), known };
                 return Err(LineError::at(line, cause));
             }

@@ -10,8 +10,8 @@ mod body;
 mod compat;
 mod error;
 mod fence;
-mod front_matter;
-mod inline;
+pub(crate) mod front_matter;
+pub(crate) mod inline;
 mod order;
 mod plan;
 mod rows;
@@ -24,12 +24,11 @@ use std::{
 };
 
 pub use self::error::LessonError;
+pub(crate) use self::error::{Cause, LineError};
 pub use self::situation::{LoadedSituation, load_situations};
-use self::{
-    error::{Cause, LineError, SourceError},
-    plan::LessonPlan,
-};
+use self::{error::SourceError, plan::LessonPlan};
 use crate::{
+    course,
     lesson::{
         model::{Lesson, LinkTarget},
         player::Player,
@@ -82,8 +81,8 @@ pub fn load_each(lessons: &Path) -> Result<LoadedLessons, LessonError> {
     Ok(loaded)
 }
 
-/// Sorts the lessons into course order. A lesson whose predecessor failed to load is sorted by its
-/// number, and an unresolved `to: next` leads to the map.
+/// Sorts the lessons into course order. A lesson whose predecessor failed to load ends its
+/// part, and an unresolved `to: next` leads to the map.
 fn sort_lessons(loaded: &mut LoadedLessons, folder: &Path) {
     let ids: Vec<String> = loaded.lessons.iter().map(|(_, lesson)| lesson.id.clone()).collect();
     let all_loaded = loaded.errors.is_empty();
@@ -113,7 +112,7 @@ fn load(folder: &Path) -> Result<Vec<(String, Lesson)>, LessonError> {
         let Some(lang) = name.strip_prefix("lesson.").and_then(|n| n.strip_suffix(".md")) else {
             continue;
         };
-        let text = read_file(&file)?;
+        let text = course::expand_numbers(&read_file(&file)?);
         let parsed = if compat::is_first_release_format(&text) {
             compat::parse(&text, &plan)
         } else {
@@ -166,16 +165,16 @@ fn parse(text: &str, lesson_plan: &LessonPlan) -> Result<Lesson, SourceError> {
 }
 
 /// Validates a predicate, and returns its trimmed text.
-fn validate_predicate(text: &str) -> Result<String, Cause> {
+pub(crate) fn validate_predicate(text: &str) -> Result<String, Cause> {
     let parsed = Predicate::parse(text)?;
     Ok(parsed.text().into())
 }
 
-fn read_file(file: &Path) -> Result<String, LessonError> {
+pub(crate) fn read_file(file: &Path) -> Result<String, LessonError> {
     fs::read_to_string(file).map_err(|error| LineError::at(0, error).in_file(file))
 }
 
-fn list_sorted(folder: &Path) -> Result<Vec<PathBuf>, LessonError> {
+pub(crate) fn list_sorted(folder: &Path) -> Result<Vec<PathBuf>, LessonError> {
     let list = || -> std::io::Result<Vec<PathBuf>> {
         fs::read_dir(folder)?.map(|entry| Ok(entry?.path())).collect()
     };

@@ -1,6 +1,6 @@
 //! The component of the speaker's window.
 
-use slotscope_tutorial::class::notes::NoteText;
+use slotscope_tutorial::{class::notes::NoteText, course};
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
@@ -111,7 +111,7 @@ impl SpeakerPage {
     }
 
     fn lesson_name(&self, id: &str) -> String {
-        tr!(self.state.lang, "lesson", n = id.strip_prefix('0').unwrap_or(id))
+        tr!(self.state.lang, "lesson", n = course::shown_number(id))
     }
 
     fn lesson_notes(&self) -> Html {
