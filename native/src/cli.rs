@@ -44,7 +44,7 @@ Examples:
   slotscope create-cluster create                make a cluster of them
   slotscope create-sentinels start               or one master, two replicas, three sentinels
   slotscope consistency-test                     write to it, and see whether writes get lost
-  slotscope sheet 09                             what to type, step by step: a failover
+  slotscope sheet failover                       what to type, step by step: a failover
   slotscope explain redis.log                    what the log of a server says
   slotscope repairs                              how to repair a cluster without losing data
   slotscope cli -c -p 7000 SET fruit apple       a command for one of them
@@ -117,12 +117,12 @@ pub(crate) enum Command {
     Repairs(RepairsArgs),
     /// Print a lab sheet: a lesson's steps for real servers, line by line.
     #[command(after_help = "Examples:\n  slotscope sheet               all titles\n  \
-        slotscope sheet 09\n  slotscope sheet 09 --lang zh\n  \
-        slotscope sheet 09 --port 7100    on ports 7100 to 7107: each student of a machine takes their own")]
+        slotscope sheet failover\n  slotscope sheet failover --lang zh\n  \
+        slotscope sheet failover --port 7100    on ports 7100 to 7107: each student of a machine takes their own")]
     Sheet(SheetArgs),
     /// Check your progress on a lab sheet, and show the next step.
     #[command(
-        after_help = "Examples:\n  slotscope verify 09\n  slotscope verify 09 --port 30001\n\n\
+        after_help = "Examples:\n  slotscope verify failover\n  slotscope verify failover --port 30001\n\n\
         Exit status: 0 the sheet is finished, 1 a step is left. In the folder of a finished sheet it leaves\n\
         a small file, so that `slotscope progress` knows that when the servers are gone."
     )]

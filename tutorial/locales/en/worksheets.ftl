@@ -160,7 +160,7 @@ friday-repair-link = The password can go now, because the master has all the key
 
 ## 18-sentinel
 
-sentinel-check-port = Is port 6379 free? Then the connection is refused. If this prints PONG, a Redis of your own is running there, and this sheet would shut it down. In that case, use slotscope sheet 18 --port 7100.
+sentinel-check-port = Is port 6379 free? Then the connection is refused. If this prints PONG, a Redis of your own is running there, and this sheet would shut it down. In that case, use slotscope sheet sentinel --port 7100.
 sentinel-start-servers = Start a master and two copies. 6380 comes first if one of them has to take over.
 sentinel-start = Three Sentinels watch the master, which they call m. Each needs its own file, where it also saves what it learns. They need a few seconds to find each other.
 sentinel-failover = Shut the master down. After about seven seconds the Sentinels name another one.

@@ -157,7 +157,7 @@ friday-repair-link = 主节点上的键都在，所以现在可以去掉密码�
 
 ## 18-sentinel
 
-sentinel-check-port = 6379 端口空着吗？空着的话，连接会被拒绝。要是回答 PONG，说明你自己的 Redis 在用它，往下做会把它关掉。这时请改用 slotscope sheet 18 --port 7100。
+sentinel-check-port = 6379 端口空着吗？空着的话，连接会被拒绝。要是回答 PONG，说明你自己的 Redis 在用它，往下做会把它关掉。这时请改用 slotscope sheet sentinel --port 7100。
 sentinel-start-servers = 启动一个主节点和两个副本。需要接替时，优先选 6380。
 sentinel-start = 三个哨兵监视主节点，给它起名叫 m。给每个哨兵写一个文件，它了解到的情况也会记在里面。它们要过几秒才能互相找到。
 sentinel-failover = 关掉主节点。大约七秒以后，哨兵会说出新的主节点。

@@ -10,9 +10,9 @@ cluster-empty-folder = there are no nodes in the folder { $dir }: go to where yo
 cluster-health-pfail = PFAIL: { $suspected } of { $asked } suspect it
 cluster-health-fail = FAIL: { $failed } of { $asked } know it
 cluster-legend =
-    slots  A key's name says in which of the 16384 slots it is (slotscope sheet 2)
+    slots  A key's name says in which of the 16384 slots it is (slotscope sheet hash-slots)
     epoch  If two nodes claim the same slots, the higher number wins. A node that takes over
-           slots gets a new one: six new nodes have used 1 to 6 (slotscope sheet 11)
+           slots gets a new one: six new nodes have used 1 to 6 (slotscope sheet epochs)
 cluster-column-node = node
 cluster-column-slots = slots
 cluster-column-epoch = epoch

@@ -1,6 +1,7 @@
 ## slotscope sheet
 
 sheet-heading = Lesson { $number }  { $title }
+sheet-other-number = In commands, numbers follow an earlier order of the course. For lesson { $number } of the course map, run `slotscope sheet { $name }`.
 sheet-instructions = In an empty folder, type what follows each $. After → you see the important part of the output. If it is not there yet, wait a few seconds and type the line again.
 sheet-verify-hint = If you lose your place, `{ $verify }` names the next step.
 sheet-watch-hint = In a second terminal, in the same folder, `slotscope create-cluster watch{ $option }` shows these servers live as soon as they run.

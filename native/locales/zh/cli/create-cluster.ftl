@@ -10,9 +10,9 @@ cluster-empty-folder = 文件夹 { $dir } 里没有节点。请回到启动它�
 cluster-health-pfail = 疑似下线 PFAIL：{ $asked } 个里有 { $suspected } 个怀疑
 cluster-health-fail = 已下线 FAIL：{ $asked } 个里有 { $failed } 个知道
 cluster-legend =
-    槽    一共 16384 个。键进哪个槽，只看名字（slotscope sheet 2）
+    槽    一共 16384 个。键进哪个槽，只看名字（slotscope sheet hash-slots）
     纪元  两个节点声称同一个槽归自己时，纪元大的算数。节点接替时会得到新的纪元：
-          六个新节点用掉了 1 到 6（slotscope sheet 11）
+          六个新节点用掉了 1 到 6（slotscope sheet epochs）
 cluster-column-node = 节点
 cluster-column-slots = 槽
 cluster-column-epoch = 纪元

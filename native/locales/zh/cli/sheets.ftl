@@ -1,6 +1,7 @@
 ## slotscope sheet
 
 sheet-heading = 课程 { $number }  { $title }
+sheet-other-number = 命令里的数字沿用旧版课程的编号。要做现在的第 { $number } 课，请运行 `slotscope sheet { $name }`。
 sheet-instructions = 在一个空文件夹里输入 $ 后面的命令。→ 后面是输出里最要紧的部分；还没出现的话，等几秒再输入一次。
 sheet-verify-hint = 不知道做到哪里了，就运行 { $verify }，它会说出下一步。
 sheet-watch-hint = 服务器启动以后，另开一个终端，在同一个文件夹里运行 slotscope create-cluster watch{ $option }，可以一直看着它们。

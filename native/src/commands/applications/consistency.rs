@@ -67,7 +67,7 @@ pub(crate) fn run(seed: &SeedNode) -> anyhow::Result<()> {
     let mut stats = Stats::default();
     print_line(
         "Each second: reads (R) and writes (W) so far, with errors. `lost` counts writes that the cluster \
-         confirmed and then forgot (how that can be: `slotscope sheet 6`); without that word, none are. \
+         confirmed and then forgot (how that can be: `slotscope sheet lost-writes`); without that word, none are. \
          Like a client library, it tries again for a moment before it counts an error. \
          After each error it rests a moment, so it slows down. Ctrl-C ends this.",
     );

@@ -6,7 +6,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use slotscope_tutorial::class::protocol::SubmittedRun;
+use slotscope_tutorial::{class::protocol::SubmittedRun, course};
 
 use crate::lang::{Lang, t};
 
@@ -123,7 +123,7 @@ impl AnsweredQuestion {
                 if let Some(n) = lesson.strip_prefix("drill-").and_then(|n| n.parse::<u8>().ok()) {
                     return t!(lang, "class-csv-drill-question", n, question = text);
                 }
-                let lesson = lesson.trim_start_matches('0');
+                let lesson = course::shown_number(lesson);
                 t!(lang, "class-csv-lesson-question", n = lesson, question = text)
             }
             _ => self.id.clone(),

@@ -16,7 +16,10 @@ use std::{
 
 use anyhow::{Context as _, Result, bail, ensure};
 use clap::Args;
-use slotscope_tutorial::drill::{Drill, Folder, Messages, Variant, monthly_drill, pasted_outage};
+use slotscope_tutorial::{
+    course,
+    drill::{Drill, Folder, Messages, Variant, monthly_drill, pasted_outage},
+};
 
 pub(crate) use self::real::tool;
 use crate::{
@@ -114,14 +117,12 @@ fn list(messages: Messages) -> Result<()> {
         } else {
             "list-simulated"
         };
-        let mut lessons = script.lessons;
-        lessons.sort();
         let (level, minutes) = (script.level.to_string(), script.minutes.to_string());
         rows.push(vec![
             folder.number().into(),
             level,
             minutes,
-            lessons.join(" "),
+            course::shown_numbers(&script.lessons).join(" "),
             messages.text(runs_on),
             story.alert,
         ]);

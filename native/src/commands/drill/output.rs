@@ -1,6 +1,9 @@
 //! Prints the alert and the debrief, for simulated and real drills.
 
-use slotscope_tutorial::drill::{Debrief, Drill, Folder, Source, Step, format_clock};
+use slotscope_tutorial::{
+    course,
+    drill::{Debrief, Drill, Folder, Source, Step, format_clock},
+};
 
 use crate::terminal::print_line;
 
@@ -44,7 +47,7 @@ pub(super) fn print_verdict(
     print_line(&format!("\n== {} ==", story.title));
     story.cause.iter().chain(&story.repair).for_each(|line| print_line(line));
     if let Some(lesson) = &drill.script.explained_in {
-        print_line(&messages.count("lesson-explains", lesson.trim_start_matches('0')));
+        print_line(&messages.count("lesson-explains", course::shown_number(lesson)));
     }
     if !story.procedures.is_empty() {
         print_line(&format!(

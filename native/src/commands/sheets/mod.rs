@@ -18,7 +18,7 @@ use std::{env, path::Path};
 use anyhow::Context as _;
 use clap::Args;
 use slotscope_tutorial::{
-    WorksheetStep,
+    WorksheetStep, course,
     lesson::embedded::{SHEETS, TITLES},
 };
 
@@ -42,7 +42,7 @@ use crate::{
 /// The steps of a lesson for real servers.
 #[derive(Clone, Copy, Debug)]
 struct Sheet {
-    /// The number of its lesson: `09`.
+    /// The id of its lesson: `09`.
     id: &'static str,
     text: &'static str,
 }
@@ -66,7 +66,7 @@ impl Syntax {
 
 #[derive(Args, Clone, Debug)]
 pub(crate) struct SheetArgs {
-    /// Number of the lesson; without it, all titles are listed.
+    /// Name of the lesson, such as `failover`; without it, all names are listed.
     lesson: Option<String>,
     /// The first of eight ports in a row, so that several students can share a machine [default: 7000].
     #[arg(long, value_parser = clap::value_parser!(u16).range(FIRST))]
@@ -80,15 +80,22 @@ pub(crate) struct SheetArgs {
 }
 
 impl Sheet {
-    /// All sheets, by lesson number.
+    /// All sheets, in reading order.
     fn all() -> impl Iterator<Item = Self> {
-        SHEETS.iter().map(|&(id, text)| Self { id, text })
+        let mut all: Vec<_> = SHEETS.iter().map(|&(id, text)| Self { id, text }).collect();
+        all.sort_by_key(|sheet| course::number(sheet.id).unwrap_or(usize::MAX));
+        all.into_iter()
     }
 
-    /// The sheet of a lesson: `9`, `09`.
+    /// The sheet of a lesson, by its name (`failover`) or its id (`9`, `09`).
     fn find(lesson: &str) -> anyhow::Result<Self> {
-        let found = Self::all().find(|sheet| sheet.id.parse() == lesson.parse::<u8>());
+        let id = course::id_of_argument(lesson);
+        let found = Self::all().find(|sheet| sheet.id == id);
         found.with_context(|| format!("no sheet for lesson {lesson}: `slotscope sheet` lists them"))
+    }
+
+    fn name(&self) -> &'static str {
+        course::name(self.id)
     }
 
     fn title(&self, lang: Lang) -> &'static str {
@@ -118,13 +125,21 @@ pub(crate) fn run(args: &SheetArgs) -> anyhow::Result<()> {
     let sheet = &Sheet::find(lesson)?;
     let (title, ports) = (sheet.title(lang), Ports::new(sheet, args.port));
     let option = ports.option();
-    let number = sheet.id;
+    let number = course::shown_number(sheet.id);
     print_line(&format!("{}\n", t!(lang, "sheet-heading", number, title)));
+    // Somebody who types the number from the course map gets another lesson, and has to be told.
+    let numbered = Sheet::all().find(|other| course::shown_number(other.id) == *lesson);
+    if let Some(other) = numbered.filter(|other| other.id != sheet.id) {
+        print_line(&format!(
+            "{}\n",
+            t!(lang, "sheet-other-number", number = lesson, name = other.name())
+        ));
+    }
     print_line(&t!(lang, "sheet-instructions"));
     let syntax = Syntax::new(args.shell);
     print_setup(syntax, lang);
     let language = args.lang.map(|lang| format!(" --lang {}", lang.id())).unwrap_or_default();
-    let verify = format!("slotscope verify {}{option}{language}", sheet.id);
+    let verify = format!("slotscope verify {}{option}{language}", sheet.name());
     print_line(&format!("\n{}", t!(lang, "sheet-verify-hint", verify)));
     if !sheet.has_sentinels() {
         print_line(&t!(lang, "sheet-watch-hint", option));
@@ -180,7 +195,7 @@ fn warn_of_taken_ports(sheet: &Sheet, ports: Ports, lang: Lang) {
         (*first..first + COUNT).all(|port| is_free(port) && is_free(port + BUS_OFFSET))
     };
     let free = (ports.first / 100 * 100 + 100..55_500).step_by(100).find(is_range_free);
-    let line = free.map(|first| format!("slotscope sheet {} --port {first}", sheet.id));
+    let line = free.map(|first| format!("slotscope sheet {} --port {first}", sheet.name()));
     if let Some(line) = line.as_ref().filter(|_| is_airplay_port(port)) {
         return print_line(&format!("\n{}", t!(lang, "sheet-port-airplay", port, line)));
     }
@@ -192,8 +207,13 @@ fn warn_of_taken_ports(sheet: &Sheet, ports: Ports, lang: Lang) {
 
 fn list(lang: Lang, port: Option<u16>) {
     let option = port.map(|port| format!(" --port {port}")).unwrap_or_default();
+    let width = Sheet::all().map(|sheet| sheet.name().len()).max().unwrap_or_default();
     for sheet in Sheet::all() {
-        print_line(&format!("slotscope sheet {}{option}   {}", sheet.id, sheet.title(lang)));
+        print_line(&format!(
+            "slotscope sheet {:width$}{option}   {}",
+            sheet.name(),
+            sheet.title(lang)
+        ));
     }
 }
 
@@ -247,7 +267,8 @@ mod tests {
     }
 
     #[test]
-    fn lessons_are_named_by_number() {
+    fn a_sheet_is_found_by_name_or_id() {
+        assert_eq!(Sheet::find("failover").unwrap().id, "09");
         assert_eq!(Sheet::find("9").unwrap().id, "09");
         assert_eq!(Sheet::find("09").unwrap().id, "09");
         assert!(Sheet::find("99").is_err() && Sheet::find("nine").is_err());

@@ -1,4 +1,4 @@
-//! `slotscope progress 09 ada=7100 bo=7200`: a table with the position of each student on this
+//! `slotscope progress failover ada=7100 bo=7200`: a table with the position of each student on this
 //! machine. It sends the same read-only commands as `verify`.
 
 use std::{
@@ -25,9 +25,9 @@ use crate::{
 
 pub(crate) const EXAMPLES: &str = "\
 Examples:
-  slotscope progress 09 ada=7100 bo=7200       by the port that each gave to `slotscope sheet 09 --port`
-  slotscope progress 09 students/*             by the folder in which each types
-  slotscope progress 09 students/* --watch     live, with the minutes that each has spent on a step
+  slotscope progress failover ada=7100 bo=7200       by the port that each gave to `slotscope sheet failover --port`
+  slotscope progress failover students/*             by the folder in which each types
+  slotscope progress failover students/* --watch     live, with the minutes that each has spent on a step
 
 It only asks the servers; nothing is changed. The last step of a sheet stops them. After that, a folder
 still tells that `slotscope verify` saw the sheet finished there; a port does not.";
@@ -41,7 +41,7 @@ const PARALLEL_POLLS: usize = 16;
 
 #[derive(Args, Clone, Debug)]
 pub(crate) struct ProgressArgs {
-    /// Number of the lesson.
+    /// Name of the lesson, as `slotscope sheet` lists it.
     lesson: String,
     /// Each student's first port or folder, with NAME= before it if you like.
     #[arg(value_name = "[NAME=]PORT|FOLDER", required = true)]

@@ -1,4 +1,4 @@
-//! `slotscope verify 09`: reports how far the running servers are on the sheet of lesson 9, and
+//! `slotscope verify failover`: reports how far the running servers are on that sheet, and
 //! prints the next step.
 
 use std::{
@@ -29,7 +29,7 @@ const RETRY_INTERVAL: Duration = Duration::from_millis(200);
 
 #[derive(Args, Clone, Debug)]
 pub(crate) struct VerifyArgs {
-    /// Number of the lesson.
+    /// Name of the lesson, as `slotscope sheet` lists it.
     lesson: String,
     /// Port of your first server [default: that of the servers in this folder, or as in the sheet].
     #[arg(long, value_parser = clap::value_parser!(u16).range(1..FIRST.end))]
