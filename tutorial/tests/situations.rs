@@ -6,7 +6,7 @@
 use std::path::Path;
 
 use slotscope_core::sim::World;
-use slotscope_tutorial::{holds, load_situations};
+use slotscope_tutorial::{course, holds, load_situations, snapshot::ClusterSnapshot};
 
 #[test]
 fn each_situation_ends_as_predicted() {
@@ -23,6 +23,10 @@ fn each_situation_ends_as_predicted() {
         );
         let mut world =
             World::replay(situation.plan.clone(), &situation.journal, situation.at).unwrap();
+        let id = &situation.id;
+        assert_eq!(situation.snapshot, ClusterSnapshot::capture(&world), "{id}");
+        assert!(situation.topic.is_some() && !situation.title.is_empty(), "{id}");
+        assert!(situation.lesson.as_deref().and_then(course::number).is_some(), "{id}");
         let (at, predicate) = &loaded.ends;
         world.seek(*at);
         let is_met = predicate.as_ref().is_none_or(|predicate| holds(predicate, &world).unwrap());

@@ -4,7 +4,7 @@ situation-01-quiet =
     .title = A cluster at work
     .story = Three masters with a replica each, and one application that writes ten times a second.
     .watch = what the application notices when you kill a master.
-    .question = For how long will it see errors?
+    .question = How long does the application see errors when a master dies?
 
 situation-02-six-strangers =
     .title = Six empty servers
@@ -28,7 +28,7 @@ situation-05-copy-behind =
     .title = A replica that heard nothing
     .story = The link from 7002 to its replica 7005 is cut, but the application keeps writing to 7002.
     .watch = the writes that already have an OK when you kill 7002.
-    .question = How many of them come back?
+    .question = How many writes with an OK survive when its master dies?
 
 situation-06-wrong-side =
     .title = A master on the wrong side
@@ -40,13 +40,13 @@ situation-07-half-moved =
     .title = A slot halfway between two servers
     .story = Slot 866 is moving from 7000 to 7002. hello has moved, {"{"}hello{"}"}:2 has not.
     .watch = the answers when you ask 7000 for either key, and for both with MGET.
-    .question = Which of the three questions does 7000 answer?
+    .question = Which reads does 7000 still answer?
 
 situation-08-no-copy =
     .title = A master without a replica
     .story = Three masters and no replicas. 7001 has just died. The others have not noticed yet.
     .watch = whether keys of 7000 and 7002 can still be read, now and ten seconds later.
-    .question = Which setting decides that?
+    .question = Which setting decides whether the other masters keep serving?
 
 situation-09-long-pause =
     .title = A master that stops for ten seconds
@@ -169,78 +169,97 @@ situation-28-no-help-while-down =
     .question = What must come back first?
 
 situation-29-majority =
+    .title = Why an election needs a majority
     .story = The network is split: 7001 and 7005 are on one side, the others and the application on the other. 7005 is told to take over from 7002, and gets one vote.
     .question = What happens to the application's writes if one vote is enough?
 
 situation-30-late-vote =
+    .title = A vote from an earlier round
     .story = 7003 asks for votes while 7002 is frozen. 7002 wakes up in the next round, and votes in the previous one.
     .question = Does that late vote count?
 
 situation-31-disk-first =
+    .title = Why a vote is saved to disk first
     .story = 7002 votes for 7004, but its disk is full: it cannot write that down, dies, and [is started again](fact:vote-after-start). Then 7003 asks for votes in the same epoch.
     .question = Does 7002 remember that it has voted?
 
 situation-32-newer-claim =
+    .title = Why the higher config epoch wins
     .story = 7005 has replaced 7002. Then 7002 comes back, and still believes that it owns the slots.
     .question = Who owns the slots in the end?
 
 situation-33-epochs-of-others =
+    .title = Remembering the epochs of others
     .story = 7005 and 7002 change places, and 7005 takes a higher config epoch.
     .question = Do the others remember it?
 
 situation-34-last-slot-lost =
+    .title = A master loses its last slot
     .story = 7002 was frozen for ten seconds, and 7005 took over. Now 7002 continues.
     .question = What happens to a master that has lost its last slot?
 
 situation-35-new-round =
+    .title = Why each election has a new epoch
     .story = 7002 dies, and 7005 takes over. Ten seconds later 7001 dies, and 7004 asks for votes.
     .question = Would 7004 win in the epoch of the election before?
 
 situation-36-highest-epoch =
+    .title = How the highest epoch spreads
     .story = 7000 has a new epoch. Then 7002 dies, and 7005 wants to take over.
     .question = Has 7005 heard of the new epoch?
 
 situation-37-whose-votes =
+    .title = A vote from a master without slots
     .story = 7001 votes for 7003. But 7003 believes that 7001 has no slots.
     .question = Does 7003 count that vote?
 
 situation-38-on-its-way =
+    .title = A failover while a slot is moving
     .story = Slot 0 [is moving](fact:replica-knows-move) from 7000 to 7001. Then 7003 takes over from 7000, with all its slots.
     .question = Who owns slot 0, according to 7001?
 
 situation-39-given-up =
+    .title = Claiming a slot that was given up
     .story = 7002 has given up slot 16000. 7000 takes it, though its config epoch is lower.
     .question = Do the others believe 7000?
 
 situation-40-copy-of-a-copy =
+    .title = A replica of a replica
     .story = 7005 copies 7004, a master without slots. Then 7004 becomes a replica of 7001.
     .question = Which master does 7005 copy now?
 
 situation-41-keys-left-behind =
+    .title = Keys left behind in a lost slot
     .story = 7000 has the key bar. Its slot goes to 7001 without the key, and comes back two seconds later.
     .question = Is the old bar there again?
 
 situation-42-who-tells-it =
+    .title = Who corrects an outdated master
     .story = 7002 was frozen while 7005 took over. Now it continues, and still claims the slots.
     .question = Who tells it?
 
 situation-43-told-twice =
+    .title = The same UPDATE arrives twice
     .story = 7002 was frozen while 7005 took over. Now it continues, and several servers tell it the news.
     .question = Does it have to hear it more than once?
 
 situation-44-same-epoch =
+    .title = Two masters with the same epoch
     .story = The network was split between 7005 and 7006. Both took over from 7002, with the same config epoch. Now the network works again.
     .question = Who owns the slots now?
 
 situation-45-one-steps-up =
+    .title = Who resolves an epoch collision
     .story = 7001 and 7002 each take a slot from 7000 at the same moment. Both have the same new config epoch.
     .question = Which of the two has to take a new one?
 
 situation-46-once-is-enough =
+    .title = One new epoch for two slots
     .story = 7001 takes over two slots from 7000, one right after the other.
     .question = How many new epochs does it need?
 
 situation-47-false-alarm =
+    .title = A master recovers before the vote
     .story = 7005 gets no data from 7002 any more. Then 7002 freezes for three seconds, and 7000 considers it down. When 7005 asks for votes, 7002 works again.
     .question = Is 7002 replaced even though it is healthy?
 

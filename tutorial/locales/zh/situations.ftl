@@ -2,7 +2,7 @@ situation-01-quiet =
     .title = 正常工作的集群
     .story = 三个主节点，各有一个副本；一个应用每秒写十次。
     .watch = 杀掉一个主节点，应用会受什么影响。
-    .question = 错误会持续多久？
+    .question = 主节点宕机后，应用报错会持续多久？
 
 situation-02-six-strangers =
     .title = 六台空服务器
@@ -26,7 +26,7 @@ situation-05-copy-behind =
     .title = 收不到数据的副本
     .story = 7002 到副本 7005 的链路断了，应用还在往 7002 写。
     .watch = 杀掉 7002 时，已经返回 OK 的写入。
-    .question = 其中有多少能找回来？
+    .question = 主节点宕机后，已返回 OK 的写入还剩多少？
 
 situation-06-wrong-side =
     .title = 被隔开的主节点
@@ -38,13 +38,13 @@ situation-07-half-moved =
     .title = 迁到一半的槽
     .story = 866 号槽正从 7000 迁往 7002：hello 已经迁过去，{"{"}hello{"}"}:2 还没有。
     .watch = 向 7000 分别读这两个键，再用 MGET 一起读，会返回什么。
-    .question = 三次读取，7000 能回答哪一次？
+    .question = 哪些读请求 7000 还能处理？
 
 situation-08-no-copy =
     .title = 没有副本的主节点
     .story = 三个主节点，没有副本。7001 刚刚停了，其他节点还没发现。
     .watch = 7000 和 7002 的键还能不能读：现在，和十秒以后。
-    .question = 由哪项配置决定？
+    .question = 其余主节点是否继续服务，由哪项配置决定？
 
 situation-09-long-pause =
     .title = 卡住十秒的主节点
@@ -167,78 +167,97 @@ situation-28-no-help-while-down =
     .question = 谁要先恢复？
 
 situation-29-majority =
+    .title = 选举为什么要过半
     .story = 网络断成两边：7001 和 7005 在一边，其他节点和应用在另一边。7005 接到命令去接替 7002，只得到一票。
     .question = 如果一票就够，应用的写入会怎样？
 
 situation-30-late-vote =
+    .title = 上一轮的票迟到了
     .story = 7003 请求投票时，7002 卡住了。等它恢复，已经是下一轮，它投的却是上一轮的票。
     .question = 这张迟到的票算数吗？
 
 situation-31-disk-first =
+    .title = 投票为什么要先写盘
     .story = 7002 要投给 7004，但磁盘满了，这一票没能写下来，它停掉后[又重启](fact:vote-after-start)。接着 7003 也来请求同一个纪元的票。
     .question = 7002 还记得自己投过票吗？
 
 situation-32-newer-claim =
+    .title = 配置纪元大的说了算
     .story = 7005 已经接替 7002。7002 重新上线，还以为槽归自己。
     .question = 最后槽归谁？
 
 situation-33-epochs-of-others =
+    .title = 记住其他节点的配置纪元
     .story = 7005 和 7002 互换角色，7005 换了更大的配置纪元。
     .question = 别的节点记住它了吗？
 
 situation-34-last-slot-lost =
+    .title = 主节点失去最后一个槽
     .story = 7002 卡住了十秒，7005 接替了它。现在 7002 恢复运行。
     .question = 一个槽都不剩的主节点，会变成什么？
 
 situation-35-new-round =
+    .title = 每次选举都用新纪元
     .story = 7002 停了，7005 接替了它。十秒后 7001 也停了，7004 请求投票。
     .question = 如果还用上次选举的纪元，7004 能当选吗？
 
 situation-36-highest-epoch =
+    .title = 最大的纪元怎样传开
     .story = 7000 的纪元变大了。随后 7002 停了，7005 想接替它。
     .question = 7005 听说过那个新纪元吗？
 
 situation-37-whose-votes =
+    .title = 没有槽的主节点投了票
     .story = 7001 投票给 7003，可 7003 以为 7001 没有槽。
     .question = 7003 会算上这一票吗？
 
 situation-38-on-its-way =
+    .title = 迁槽途中发生故障转移
     .story = 0 号槽[正从 7000 迁往 7001](fact:replica-knows-move)。这时 7003 接替了 7000，连同它的全部槽。
     .question = 在 7001 看来，0 号槽归谁？
 
 situation-39-given-up =
+    .title = 认领已经放弃的槽
     .story = 7002 放弃了 16000 号槽。7000 接了过去，但它的配置纪元更小。
     .question = 别的节点信 7000 吗？
 
 situation-40-copy-of-a-copy =
+    .title = 从节点的从节点
     .story = 7005 复制 7004，一个没有槽的主节点。后来 7004 成了 7001 的副本。
     .question = 7005 现在该复制谁？
 
 situation-41-keys-left-behind =
+    .title = 槽归了别的节点，键还在
     .story = 7000 上有键 bar。它所在的槽迁到 7001，键没有一起迁；两秒后，槽又回来了。
     .question = 旧的 bar 又出现了吗？
 
 situation-42-who-tells-it =
+    .title = 谁来纠正旧主节点
     .story = 7002 卡住的时候，7005 接替了它。它恢复后，还说槽归自己。
     .question = 谁来告诉它？
 
 situation-43-told-twice =
+    .title = 重复收到 UPDATE 消息
     .story = 7002 卡住的时候，7005 接替了它。它恢复后，好几个节点都来告诉它。
     .question = 同一件事，它要听几遍？
 
 situation-44-same-epoch =
+    .title = 两个主节点的纪元相同
     .story = 7005 和 7006 之间断了网，两边各有一个接替了 7002，配置纪元还一样。现在网通了。
     .question = 槽归谁？
 
 situation-45-one-steps-up =
+    .title = 纪元冲突由谁解决
     .story = 7001 和 7002 同时从 7000 各接过一个槽，两个都用了同一个新的配置纪元。
     .question = 谁再换一个？
 
 situation-46-once-is-enough =
+    .title = 两个槽只用一个新纪元
     .story = 7001 接连从 7000 接过两个槽。
     .question = 要换几次纪元？
 
 situation-47-false-alarm =
+    .title = 主节点在投票前恢复了
     .story = 7002 到副本 7005 的链路断了，接着 7002 卡了三秒。7000 认定它已下线，7001 却没收到消息。等 7005 请求投票时，7002 已经恢复。
     .question = 7002 好好的，还会被接替吗？
 

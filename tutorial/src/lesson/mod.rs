@@ -16,3 +16,5 @@ pub(crate) mod player;
 pub(crate) mod runner;
 pub(crate) mod situation;
 pub mod worksheet;
+
+pub use situation::SituationKind;

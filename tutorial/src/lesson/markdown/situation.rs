@@ -3,7 +3,7 @@
 //! The text is the message `situation-<name>` of `locales/<language>/situations.ftl`, unless the file
 //! has inline text in rows such as `en title: …`.
 //!
-//! `docs/writing-lessons.md` says what `open`, `ends`, `about`, `without`, `compare` and `beside` mean.
+//! `docs/writing-lessons.md` says what the other rows mean.
 
 use std::{collections::BTreeSet, path::Path};
 
@@ -21,9 +21,10 @@ use crate::{
     i18n::{Catalog, LOCALES},
     lesson::{
         player,
-        situation::{FeaturedDecision, GuardDemo, Situation},
+        situation::{FeaturedDecision, GuardDemo, Situation, SituationKind},
     },
     predicate::Predicate,
+    snapshot::ClusterSnapshot,
     text::{Span, Text, plain_text},
 };
 
@@ -63,6 +64,9 @@ type TextField<'a> = (&'a str, &'a str, Text);
 #[derive(Default)]
 struct Rows<'a> {
     texts: Vec<TextField<'a>>,
+    topic: Option<&'a str>,
+    kind: Option<SituationKind>,
+    lesson: Option<&'a str>,
     ends: Option<(Instant, Option<String>)>,
     about: Option<(usize, &'a str)>,
     rule: Option<GuardDemo>,
@@ -91,6 +95,14 @@ fn parse_rows(text: &str) -> Result<Rows<'_>, LineError> {
                 field,
                 inline::parse_if_linked(value, lang).map_err(error_here)?,
             ));
+        } else if let Some(rest) = row.strip_prefix("topic ") {
+            let topic = Situation::TOPICS.into_iter().find(|topic| *topic == rest.trim());
+            let unknown = || error_here(Cause::ExpectedOneOf(Situation::TOPICS.into()));
+            rows.topic = Some(topic.ok_or_else(unknown)?);
+        } else if row.trim_end() == "kind watch" {
+            rows.kind = Some(SituationKind::Watch);
+        } else if let Some(rest) = row.strip_prefix("lesson ") {
+            rows.lesson = Some(rest.trim());
         } else if let Some(rest) = row.strip_prefix("about ") {
             rows.about = Some((line, rest));
         } else if let Some(rest) = row.strip_prefix("without ") {
@@ -121,7 +133,14 @@ fn parse_rows(text: &str) -> Result<Rows<'_>, LineError> {
 }
 
 fn parse(id: &str, text: &str) -> Result<LoadedSituation, LineError> {
-    let Rows { texts, ends, about, rule, other, beside, world } = parse_rows(text)?;
+    let Rows { texts, topic, kind, lesson, ends, about, rule, other, beside, world } =
+        parse_rows(text)?;
+    let kind = kind.unwrap_or(match (about, &rule, other) {
+        (Some(_), ..) => SituationKind::Refusal,
+        (_, Some(_), _) => SituationKind::Rule,
+        (.., Some(_)) => SituationKind::Versions,
+        _ => SituationKind::Watch,
+    });
     let is_inline = !texts.is_empty();
     let texts = if is_inline {
         texts
@@ -129,7 +148,8 @@ fn parse(id: &str, text: &str) -> Result<LoadedSituation, LineError> {
         catalog_text(id).map_err(|cause| LineError::at(0, cause))?
     };
     let lesson_plan = plan::parse(&world)?;
-    let world = player::open(&lesson_plan.scenes[0]).map_err(|error| LineError::at(0, error))?;
+    let mut world =
+        player::open(&lesson_plan.scenes[0]).map_err(|error| LineError::at(0, error))?;
     let about = about.map(|(line, row)| {
         find_decision(&world, row).ok_or_else(|| {
             let refused = refusals(&world);
@@ -140,6 +160,8 @@ fn parse(id: &str, text: &str) -> Result<LoadedSituation, LineError> {
         Some((at, about)) => (at, Some(about)),
         None => (world.now(), None),
     };
+    let journal = world.journal().to_vec();
+    world.seek(at);
     let required = |lang: &str, field: &str| {
         let found = texts.iter().find(|(text_lang, name, _)| (*text_lang, *name) == (lang, field));
         found.map(|(.., text)| plain_text(text)).ok_or_else(|| {
@@ -169,12 +191,16 @@ fn parse(id: &str, text: &str) -> Result<LoadedSituation, LineError> {
         let situation = Situation {
             id: id.to_owned(),
             title: heading(lang, "title")?,
+            topic: topic.map(Into::into),
+            kind,
+            lesson: lesson.map(Into::into),
+            snapshot: ClusterSnapshot::capture(&world),
             story: required(lang, "story")?,
             watch: heading(lang, "watch")?,
             question: required(lang, "question")?,
             versions: versions(lang),
             plan: world.plan().clone(),
-            journal: world.journal().to_vec(),
+            journal: journal.clone(),
             at,
             ends_at: ends.0,
             about,
@@ -295,11 +321,12 @@ mod tests {
     }
 
     #[test]
-    fn an_invalid_comparison_is_rejected_with_its_cause() {
+    fn an_invalid_row_is_rejected_with_its_cause() {
         for (rows, cause) in [
             ("compare redis-8", "two different ones of"),
             ("compare redis-8 redis-8", "two different ones of"),
             ("compare redis-8 valkey-7", "valkey-9"),
+            ("topic voting", "votes, epochs"),
             ("beside L: lost == 0", "needs a row `compare`"),
             ("compare redis-8 valkey-9\nwithout no-quorum", "neither"),
         ] {
