@@ -1,7 +1,7 @@
 //! The status panel: a headline about the cluster or the selected node, and recent events.
 
 use slotscope_core::sim::{HostIdx, What};
-use slotscope_tutorial::Situation;
+use slotscope_tutorial::{Situation, course};
 use yew::prelude::*;
 
 use super::{ViewContext, console, explain, node_card, prose, sentence, timeline, versions};
@@ -119,7 +119,7 @@ pub(super) fn lab_task(cx: ViewContext<'_>) -> Option<Html> {
 pub(super) fn back_link(cx: ViewContext<'_>) -> Option<Html> {
     let id = &cx.page.lesson.player.as_ref()?.lesson().id;
     (id != START_STORY_ID).then(|| html! {
-        <a class="link" href={format!("#/learn/{id}")}>{ t!(cx.messages, "back-to-lesson", n = id.trim_start_matches('0')) }</a>
+        <a class="link" href={cx.links.fragment(&format!("#/learn/{id}"))}>{ t!(cx.messages, "back-to-lesson", n = course::shown_number(id)) }</a>
     })
 }
 

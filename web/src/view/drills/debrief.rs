@@ -2,15 +2,18 @@
 //! this run and of the reference solution.
 
 use slotscope_core::time::Instant;
-use slotscope_tutorial::drill::{Messages, Step, format_clock};
+use slotscope_tutorial::{
+    course,
+    drill::{Messages, Step, format_clock},
+};
 use yew::prelude::*;
 
 use super::{
     chart::{Axis, legend},
-    parts::{heading, labelled, prose, short_number, step_label, transcript},
+    parts::{heading, labelled, prose, step_label, transcript},
 };
 use crate::{
-    model::{DrillMsg, Route},
+    model::{DrillMsg, Links, Route},
     platform,
     worker::drill::{
         PASTED_OUTAGE_ID,
@@ -28,6 +31,7 @@ pub(super) struct Props {
     /// The time on the stage.
     pub now: Instant,
     pub send: Callback<DrillMsg>,
+    pub links: Links,
     pub messages: Messages,
 }
 
@@ -55,16 +59,16 @@ pub(super) fn DebriefView(props: &Props) -> Html {
                 { playback(props, shows_transcript, toggle.clone()) }
             </div>
             <div class="findings">
-                { prices(debrief, messages) }
+                { prices(debrief, &props.links, messages) }
                 { main_actions(props, shows_transcript, toggle) }
-                { explanation(debrief, messages) }
+                { explanation(debrief, &props.links, messages) }
                 { more_actions(props) }
             </div>
         </>
     }
 }
 
-fn prices(debrief: &Debrief, messages: Messages) -> Html {
+fn prices(debrief: &Debrief, links: &Links, messages: Messages) -> Html {
     let status = match debrief.prices_left {
         0 if debrief.priced_lines.iter().all(|line| line.price.is_none()) => {
             messages.text("page-no-changes")
@@ -75,13 +79,17 @@ fn prices(debrief: &Debrief, messages: Messages) -> Html {
     html! {
         <section>
             <h2>{ messages.text("head-prices") }</h2>
-            <ul class="prices">{ for debrief.priced_lines.iter().map(|line| priced_line(line, messages)) }</ul>
+            <ul class="prices">{ for debrief.priced_lines.iter().map(|line| priced_line(line, links, messages)) }</ul>
             <p class="small-print" role="status" data-testid="drill-left">{ status }</p>
         </section>
     }
 }
 
-fn priced_line(PricedLine { at, step, price }: &PricedLine, messages: Messages) -> Html {
+fn priced_line(
+    PricedLine { at, step, price }: &PricedLine,
+    links: &Links,
+    messages: Messages,
+) -> Html {
     let (line, price) = (step_label(step, messages), price.as_ref());
     let title = messages.format("page-before-line", &[("line", &line)]);
     html! {
@@ -93,7 +101,7 @@ fn priced_line(PricedLine { at, step, price }: &PricedLine, messages: Messages) 
                     for (text, is_harm) in &price.effects {
                         <span class={is_harm.then_some("harm")}>{ prose(text) }{ " " }</span>
                     }
-                    <a class="retry" data-testid="drill-from-here" href={price.retry_fragment.clone()} {title}>
+                    <a class="retry" data-testid="drill-from-here" href={links.fragment(&price.retry_fragment)} {title}>
                         { messages.text("page-from-here") }
                     </a>
                 </p>
@@ -105,7 +113,7 @@ fn priced_line(PricedLine { at, step, price }: &PricedLine, messages: Messages) 
 }
 
 fn main_actions(props: &Props, shows_transcript: bool, toggle: Callback<MouseEvent>) -> Html {
-    let Props { debrief, send, messages, .. } = props;
+    let Props { debrief, send, links, messages, .. } = props;
     let range = debrief.replay.clone();
     let replay = send.reform(move |_| {
         // On a phone the stage is above the button.
@@ -117,24 +125,24 @@ fn main_actions(props: &Props, shows_transcript: bool, toggle: Callback<MouseEve
     } else {
         ("drill-see", debrief.replay_label_id(), replay)
     };
-    let links = &debrief.links;
-    let next = Route::Drills { id: links.next_drill.clone(), run: None };
-    let next_label = if links.next_drill.is_some() { "page-next" } else { "page-all" };
+    let targets = &debrief.links;
+    let next = Route::Drills { id: targets.next_drill.clone(), run: None };
+    let next_label = if targets.next_drill.is_some() { "page-next" } else { "page-all" };
     html! {
         <div class="choices">
             <button class="main" type="button" data-testid={test_id} {onclick}>{ messages.text(label) }</button>
-            { link("drill-again", &links.retry, messages.text("page-try-again")) }
-            { link("drill-next", &next.fragment(), messages.text(next_label)) }
+            { link(links, "drill-again", &targets.retry, messages.text("page-try-again")) }
+            { link(links, "drill-next", &next.fragment(), messages.text(next_label)) }
         </div>
     }
 }
 
 /// The cause, the repair, the client impact and the reference solution.
-fn explanation(debrief: &Debrief, messages: Messages) -> Html {
+fn explanation(debrief: &Debrief, links: &Links, messages: Messages) -> Html {
     let story = &debrief.report.story;
     let procedures = debrief.procedures.iter().map(|procedure| {
         let route = Route::Repairs { id: Some(procedure.id.clone()) };
-        link("drill-procedure", &route.fragment(), procedure.title.clone())
+        link(links, "drill-procedure", &route.fragment(), procedure.title.clone())
     });
     html! {
         <>
@@ -179,20 +187,25 @@ fn explanation(debrief: &Debrief, messages: Messages) -> Html {
     }
 }
 
-fn more_actions(Props { debrief, send, messages, .. }: &Props) -> Html {
-    let links = &debrief.links;
-    let lesson = links.lesson.as_ref().map(|id| {
+fn more_actions(Props { debrief, send, links, messages, .. }: &Props) -> Html {
+    let targets = &debrief.links;
+    let lesson = targets.lesson.as_ref().map(|id| {
         let route = Route::Lesson { id: id.clone(), at: None };
-        link("drill-lesson", &route.fragment(), messages.count("page-lesson", short_number(id)))
+        link(
+            links,
+            "drill-lesson",
+            &route.fragment(),
+            messages.count("page-lesson", course::shown_number(id)),
+        )
     });
     html! {
         <section>
             <h2>{ messages.text("page-ways-on") }</h2>
             <div class="choices">
-                if let Some(fragment) = &links.other_cause {
-                    { link("drill-other-cause", fragment, messages.text("page-other-cause")) }
+                if let Some(fragment) = &targets.other_cause {
+                    { link(links, "drill-other-cause", fragment, messages.text("page-other-cause")) }
                 }
-                { link("drill-replay", &links.restart, messages.text("page-replay")) }
+                { link(links, "drill-replay", &targets.restart, messages.text("page-replay")) }
                 { for lesson }
                 { button("drill-link", send.reform(|_| DrillMsg::CopyLink), messages.text("page-copy-link")) }
                 { button("drill-post-mortem", send.reform(|_| DrillMsg::CopyPostMortem), messages.text("page-copy-post-mortem")) }
@@ -270,8 +283,8 @@ fn playback(props: &Props, shows_transcript: bool, toggle: Callback<MouseEvent>)
     }
 }
 
-fn link(test_id: &'static str, href: &str, label: String) -> Html {
-    html! { <a class="minor" data-testid={test_id} href={href.to_owned()}>{ label }</a> }
+fn link(links: &Links, test_id: &'static str, fragment: &str, label: String) -> Html {
+    html! { <a class="minor" data-testid={test_id} href={links.fragment(fragment)}>{ label }</a> }
 }
 
 fn button(test_id: &'static str, onclick: Callback<MouseEvent>, label: String) -> Html {

@@ -35,7 +35,7 @@ pub(super) fn drills(cx: ViewContext<'_>, canvas: &NodeRef) -> Html {
     html! {
         <div class={classes!("on-call", drills.seek_target().map(|_| "behind"))} {onclick}>
             // These rules are not scoped, so they are loaded only while a drill screen is open.
-            <link rel="stylesheet" href={platform::asset_url("style/drills.css")} />
+            <link rel="stylesheet" href={cx.links.asset("style/drills.css")} />
             if let Some(current) = &drills.screen {
                 { screen(cx, current, canvas) }
             } else {
@@ -87,8 +87,10 @@ fn screen(cx: ViewContext<'_>, screen: &Screen, canvas: &NodeRef) -> Html {
         }
     };
     let (name, content) = match screen {
-        Screen::List(drills) => ("shelf", list::list(drills, messages)),
-        Screen::OutageForm => ("own", html! { <OutageFormView {messages} /> }),
+        Screen::List(drills) => ("shelf", list::list(drills, cx.links, messages)),
+        Screen::OutageForm => {
+            ("own", html! { <OutageFormView links={cx.links.clone()} {messages} /> })
+        }
         Screen::Incident(incident) => {
             let stage = incident.shows_stage.then(|| stage(incident.is_large_cluster));
             (
@@ -101,7 +103,7 @@ fn screen(cx: ViewContext<'_>, screen: &Screen, canvas: &NodeRef) -> Html {
             let (key, stage) = (debrief.report.fragment.as_str(), stage(debrief.is_large_cluster));
             (
                 "debrief",
-                html! { <DebriefView {key} debrief={debrief.clone()} {stage} {now} {send} {messages} /> },
+                html! { <DebriefView {key} debrief={debrief.clone()} {stage} {now} {send} links={cx.links.clone()} {messages} /> },
             )
         }
     };

@@ -5,12 +5,13 @@ use yew::prelude::*;
 
 use super::parts::{error_notice, heading, prose};
 use crate::{
-    model::{OutageForm, OutageMsg},
+    model::{Links, OutageForm, OutageMsg},
     platform,
 };
 
 #[derive(PartialEq, Properties)]
 pub(super) struct Props {
+    pub links: Links,
     pub messages: Messages,
 }
 
@@ -73,8 +74,8 @@ impl OutageFormView {
                     { messages.text("page-own-for-good") }
                 </button>
                 <p class="small-print">{ messages.text("page-own-link") }</p>
-                if let Some(href) = self.form.start_fragment() {
-                    <a class="main" data-testid="own-begin" {href}>{ messages.text("page-own-begin") }</a>
+                if let Some(fragment) = self.form.start_fragment() {
+                    <a class="main" data-testid="own-begin" href={ctx.props().links.fragment(&fragment)}>{ messages.text("page-own-begin") }</a>
                 } else {
                     <p class="aside">{ messages.text("own-nothing-died") }</p>
                 }

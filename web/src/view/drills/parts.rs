@@ -8,7 +8,7 @@ pub(super) use crate::worker::drill::screen::step_label;
 
 pub(super) const HEADING_ID: &str = "drill-head";
 
-/// The number of a drill or lesson without its leading zero.
+/// The number of a drill without its leading zero.
 pub(super) fn short_number(number: &str) -> String {
     number.parse::<u8>().map_or_else(|_| number.into(), |number| number.to_string())
 }
