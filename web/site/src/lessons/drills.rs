@@ -74,5 +74,7 @@ fn alert_page(
         </main>
     };
     let title = format!("{name} · {}", t!(w, "text-drills-title"));
-    StaticPage::new(path, title, story.alert.replace('`', ""), body)
+    // Several drills have the same alert.
+    let description = format!("{name} · {}", story.alert.replace('`', ""));
+    StaticPage::new(path, title, description, body)
 }
