@@ -20,6 +20,10 @@ static MESSAGES: Catalog = Catalog::new(&LOCALES, "glossary");
 pub struct Term {
     /// The id, such as `pfail`.
     pub id: String,
+    /// Its section of the glossary page. A term without one is not listed there.
+    pub topic: Option<String>,
+    /// The slug of the answer that explains it best.
+    pub answer: Option<String>,
     #[serde(default)]
     aliases: Vec<String>,
 }
@@ -57,6 +61,25 @@ pub fn terms() -> &'static [Term] {
 #[must_use]
 pub fn term(id: &str) -> Option<&'static Term> {
     terms().iter().find(|term| term.id == id)
+}
+
+/// A definition has wrong markup, or a link to something that does not exist.
+#[cfg(feature = "parse")]
+#[derive(Debug, thiserror::Error)]
+#[error("{cause}, in `{text}`")]
+pub struct DefinitionError {
+    text: String,
+    cause: String,
+}
+
+/// Parses the definition of a term or a setting, which has the inline markup of lessons.
+///
+/// # Errors
+/// The markup is wrong.
+#[cfg(feature = "parse")]
+pub fn parse_definition(text: &str, lang: Lang) -> Result<crate::Text, DefinitionError> {
+    crate::lesson::markdown::inline::parse(text, lang.id())
+        .map_err(|cause| DefinitionError { text: text.into(), cause: cause.to_string() })
 }
 
 #[cfg(test)]

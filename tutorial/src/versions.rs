@@ -167,12 +167,23 @@ impl Fact {
     #[must_use]
     pub fn lines(&self, lang: &str) -> Vec<String> {
         let lang = Lang::of_id(lang).unwrap_or_default();
-        let line = |case: &Vec<Release>| {
-            let versions = self.format_versions(case, lang);
-            let text = MESSAGES.text(lang, &self.message_id(case));
+        let line = |(versions, text): (String, String)| {
             MESSAGES.format(lang, "line", &[("versions", &versions), ("text", &text)])
         };
-        self.cases.iter().map(line).collect()
+        self.cases(lang).map(line).collect()
+    }
+
+    /// What the fact is about.
+    #[must_use]
+    pub fn title(&self, lang: Lang) -> String {
+        MESSAGES.text(lang, &self.id)
+    }
+
+    /// For each case, the versions that it applies to and their behaviour.
+    pub fn cases(&self, lang: Lang) -> impl Iterator<Item = (String, String)> {
+        self.cases.iter().map(move |case| {
+            (self.format_versions(case, lang), MESSAGES.text(lang, &self.message_id(case)))
+        })
     }
 
     /// The index of the case that applies to a release.
@@ -283,6 +294,7 @@ mod tests {
         assert!(facts.len() > 3);
         for fact in facts {
             assert!(fact.id.bytes().all(|b| b.is_ascii_lowercase() || b == b'-'), "{}", fact.id);
+            assert!(MESSAGES.contains(&fact.id), "`{}` has no title", fact.id);
             assert!(fact.lines("en").len() > 1, "`{}` is the same everywhere", fact.id);
             for program in [Program::Redis, Program::Valkey] {
                 let has_first = fact.cases.concat().contains(&Release { program, version: None });

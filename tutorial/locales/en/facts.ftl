@@ -7,65 +7,65 @@ versions-before = { $program } before { $to }
 versions-since = { $program } since { $from }
 versions-between = { $program } since { $from }, before { $to }
 
-forget =
+forget = Forgetting a node
     .redis = a node comes back unless CLUSTER FORGET reaches every server within one minute
     .redis-7-2 = CLUSTER FORGET on one server is enough: heartbeats tell the others
 
-one-vote =
+one-vote = How often a master votes
     .redis = within twice the node timeout (30 seconds by default), a master votes only once about the same failed master
     .valkey-8-1 = a master votes once in each epoch, and does not wait between two votes about the same failed master
 
-shutdown-failover =
+shutdown-failover = Failover on shutdown
     .redis = a master that is shut down does not hand over first: send CLUSTER FAILOVER to its replica before
     .valkey-9 = SHUTDOWN FAILOVER hands over first; so does SIGTERM, with shutdown-on-sigterm failover
 
-second-failover =
+second-failover = Taking over a second time
     .redis = after an election, a server cannot start another one for four node timeouts (one minute by default). A manual failover to it within that time is undone, and writes hang for five seconds
     .valkey-8 = a server that has just handed over can take over again right away
 
-failover-back =
+failover-back = Switching back after a failover
     .redis = right after a failover, the new master does not know its replica yet: a manual failover back does nothing for some seconds
     .redis-8-6 = a manual failover back works right away
 
-refused-vote =
+refused-vote = Refused votes
     .redis = a master that does not vote does not answer, either
     .valkey-8 = a master that does not vote does not answer; since 8.0.5 it tells a replica with an old epoch the new one, so that it can ask again
 
-equal-replicas =
+equal-replicas = Replicas with the same offset
     .redis = replicas with the same offset have the same rank: a random delay decides which one asks first
     .valkey-8 = of replicas with the same offset, the one with the smaller node ID asks first
 
-election-delay =
+election-delay = The delay before an election
     .redis = a replica waits for half a second to one second before it asks for votes, and one second more for each replica that has more data
     .valkey-8-1 = a replica waits for half a second to one second, longer for each replica that has more data; if several masters have failed, their replicas take turns
     .valkey-9 = replicas take turns to ask for votes, in steps that shrink with a node timeout below 15 seconds. Since 9.1, the one with the most data does not wait at all, once all replicas report the failure
 
-manual-timeout =
+manual-timeout = The manual failover timeout
     .redis = a manual failover gives up after five seconds
-    .valkey-8-1 = cluster-manual-failover-timeout sets how long a manual failover may take (five seconds by default)
+    .valkey-8-1 = the setting cluster-manual-failover-timeout decides how long a manual failover may take (five seconds by default)
 
-who-reports =
+who-reports = Which failure reports count
     .redis = the suspicion of every master is noted, but only masters with slots make up the majority
     .valkey-8 = only the suspicion of masters with slots is noted
 
-move-slots =
+move-slots = Moving slots
     .redis = keys move one after the other, or a few at a time; meanwhile clients get ASK and TRYAGAIN
     .redis-8-4 = whole ranges of slots can also move in one step, without ASK and TRYAGAIN: CLUSTER MIGRATION IMPORT, on the new owner
     .valkey-9 = whole ranges of slots can also move in one step, without ASK and TRYAGAIN: CLUSTER MIGRATESLOTS, on the old owner
 
-two-failovers =
+two-failovers = Two manual failovers at once
     .redis = of two manual failovers at the same moment, often only one succeeds: the other gives up after five seconds, and writes to its master wait until then
     .valkey-8-1 = of two manual failovers at the same moment both succeed: the replica that did not win asks again right away
 
-vote-after-start =
+vote-after-start = Voting right after a start
     .redis = a master can vote as soon as it has started
     .valkey-9-1 = a master gives no vote in the first two seconds after its start
 
-replica-knows-move =
+replica-knows-move = Replicas during a slot migration
     .redis = a replica is not told that a slot of its master is moving, and never answers ASK or TRYAGAIN
     .valkey-8 = CLUSTER SETSLOT reaches the replicas first: they know that a slot is moving, and answer READONLY clients with ASK and TRYAGAIN, too
 
-log-words =
+log-words = The wording of the log
     .redis = the log says master, and names a node by its ID
-    .redis-7-2 = the log says master; behind the ID of a node stands its name in brackets, or () if it has none
-    .valkey-8 = the log says primary instead of master; since 9.1, the address of a node stands behind its ID
+    .redis-7-2 = the log says master; the ID of a node is followed by its name in brackets, or () if it has none
+    .valkey-8 = the log says primary instead of master; since 9.1, the ID of a node is followed by its address
