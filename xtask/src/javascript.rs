@@ -1,4 +1,4 @@
-//! Lints all JavaScript files, and type-checks the page's two worker scripts.
+//! Lints our JavaScript files, and type-checks those of the site. `web/vendor` is left as it is published.
 
 use anyhow::Result;
 
@@ -15,7 +15,8 @@ pub fn check() -> Result<()> {
     let modules = folder.join("node_modules");
     let tool = |name: &str| run::command(modules.join(".bin").join(name));
 
-    let files = run::output(run::command("git").args(["ls-files", "*.js", "*.mjs"]))?;
+    let files =
+        run::output(run::command("git").args(["ls-files", "*.js", "*.mjs", ":!web/vendor"]))?;
     run::run(tool("oxlint").arg("--deny-warnings").args(files.lines()))?;
 
     let tsc = || {
@@ -24,6 +25,9 @@ pub fn check() -> Result<()> {
         tsc.args(["--module", "es2022", "web/workers.d.ts"]);
         tsc
     };
+    let page_scripts = files.lines().filter(|file| file.starts_with("web/js/"));
+    let page_options = ["--lib", "es2022,dom,dom.iterable", "--moduleDetection", "force"];
+    run::run(tsc().args(page_options).args(page_scripts))?;
     // The two kinds of worker have different globals.
     run::run(tsc().args(["--lib", "es2022,webworker", "web/job-worker.js"]))?;
     let globals = modules.join("@types/serviceworker/index.d.ts");
