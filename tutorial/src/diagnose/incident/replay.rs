@@ -50,6 +50,10 @@ impl Incident {
         let last = journal.last().map_or(Instant::ZERO, |entry| entry.at);
         let situation = Situation {
             id: "incident".into(),
+            topic: None,
+            kind: crate::lesson::SituationKind::Watch,
+            lesson: None,
+            snapshot: crate::snapshot::ClusterSnapshot::default(),
             title: narrator.format("incident-title", &[]),
             story: narrator.story(),
             watch: String::new(),
