@@ -33,6 +33,7 @@ mod schema;
 mod tests;
 mod trace;
 mod value;
+mod watcher;
 
 use slotscope_core::time::Instant;
 
@@ -46,6 +47,7 @@ pub use query::Query;
 pub use schema::{EVENTS, event_schema};
 pub use trace::{Event, Moment, Ports, refusal_id};
 pub use value::Value;
+pub(crate) use watcher::{Watcher, run_until};
 
 impl Predicate {
     /// Whether a predicate of the state or the ledger holds at one moment.

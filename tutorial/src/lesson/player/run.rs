@@ -16,7 +16,7 @@ use super::PlayerError;
 use crate::{
     action::{self, Inputs, LessonAction, Until},
     lesson::plan::{ClientSetup, Scene, Segment},
-    predicate::{Env, Event, EventLog, Predicate, Scope, Source, WorldState},
+    predicate::{EventLog, Predicate, Watcher, run_until},
 };
 
 /// A stop must be reached within this much simulated time; otherwise the lesson has a bug.
@@ -137,7 +137,7 @@ impl Run {
 
     /// Whether a predicate holds now. It only sees the events since the press.
     pub(super) fn holds(&self, condition: &str, outcome: &Outcome) -> Result<bool, PlayerError> {
-        Ok(PredicateWatcher::new(condition, outcome.since)?.holds(&self.world))
+        Ok(Watcher::new(Predicate::parse(condition)?, outcome.since).evaluate(&self.world).holds())
     }
 
     fn apply_line(&mut self, line: &str, inputs: &Inputs, since: u64) -> Result<(), PlayerError> {
@@ -192,67 +192,22 @@ impl Run {
 
     /// Runs to the first instant at which the predicate holds. Returns false on timeout.
     fn run_until_holds(&mut self, condition: &str, since: u64) -> Result<bool, PlayerError> {
-        let mut watcher = PredicateWatcher::new(condition, since)?;
-        Ok(self.run_until(|world| watcher.holds(world)))
+        let mut watcher = Watcher::new(Predicate::parse(condition)?, since);
+        Ok(run_until(&mut self.world, STOP_TIMEOUT_MS, |world| watcher.evaluate(world).holds()))
     }
 
     /// Runs until every command has its reply. Returns false on timeout.
     fn run_until_replied(&mut self, since: u64) -> bool {
         let mut log = EventLog::new(vec!["command", "Answer"], since);
-        self.run_until(|world| {
+        run_until(&mut self.world, STOP_TIMEOUT_MS, |world| {
             log.read(world);
             let count = |name| log.events().iter().filter(|event| event.name == name).count();
             count("Answer") >= count("command")
         })
     }
-
-    fn run_until(&mut self, mut is_done: impl FnMut(&World) -> bool) -> bool {
-        let limit = self.world.now().plus_ms(STOP_TIMEOUT_MS);
-        loop {
-            if is_done(&self.world) {
-                return true;
-            }
-            let next = self.world.next_event_at();
-            if next > limit {
-                self.world.seek(limit);
-                return false;
-            }
-            self.world.seek(next);
-        }
-    }
 }
 
 /// Whether a predicate holds in the world's current state.
 pub(super) fn holds(condition: &str, world: &World) -> Result<bool, PlayerError> {
-    Ok(PredicateWatcher::new(condition, 0)?.holds(world))
-}
-
-/// Evaluates one predicate repeatedly while a world advances.
-struct PredicateWatcher {
-    predicate: Predicate,
-    log: EventLog,
-    last: bool,
-    is_evaluated: bool,
-}
-
-impl PredicateWatcher {
-    fn new(condition: &str, since: u64) -> Result<Self, PlayerError> {
-        let predicate = Predicate::parse(condition)?;
-        let log = EventLog::new(predicate.event_names().collect(), since);
-        Ok(Self { predicate, log, last: false, is_evaluated: false })
-    }
-
-    fn holds(&mut self, world: &World) -> bool {
-        // Without new records, the result cannot have changed.
-        if !self.log.read(world) && self.is_evaluated {
-            return self.last;
-        }
-        self.is_evaluated = true;
-        let needs_state = matches!(self.predicate.source(), Source::State | Source::Ledger);
-        let facts = if needs_state { WorldState::capture(world) } else { WorldState::default() };
-        let events: &[Event] = self.log.events();
-        let scope = Scope { facts: &facts, events, from: Instant::ZERO, until: Instant::NEVER };
-        self.last = scope.eval(&self.predicate.expr, &Env::default()).holds();
-        self.last
-    }
+    Ok(Watcher::new(Predicate::parse(condition)?, 0).evaluate(world).holds())
 }
