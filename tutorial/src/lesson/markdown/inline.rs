@@ -12,7 +12,7 @@ use crate::{
 };
 
 /// Parses a single line, such as a row of a fenced block.
-pub(super) fn parse(text: &str, lang: &str) -> Result<Text, Cause> {
+pub(crate) fn parse(text: &str, lang: &str) -> Result<Text, Cause> {
     let mut spans = SpanBuilder::new(lang);
     for event in Parser::new_ext(text, Options::empty()) {
         match event {
