@@ -2,6 +2,7 @@
 //!
 //! `paste` takes any text and hands its log lines to `logs`. `incident` turns the result into a run for the Lab.
 
+mod answer_pages;
 pub mod cluster_summary;
 pub mod incident;
 pub mod logs;
@@ -9,4 +10,5 @@ mod messages;
 pub mod paste;
 pub mod status;
 
+pub use answer_pages::answer_page;
 pub use messages::Label;

@@ -2,6 +2,7 @@
 //! procedures, the timeline, the servers, and the list of log messages.
 
 use slotscope_tutorial::{
+    course,
     diagnose::logs::{Candidate, TimelineEntry},
     repairs::{Procedure, Reference},
 };
@@ -159,6 +160,10 @@ fn answer(cx: ViewContext<'_>, answer: &Answer, class: &'static str) -> Html {
         <section class={format!("log-{class}")} data-testid={format!("log-{class}")} data-answer={answer.id.clone()}>
             <dl>{ for answer.sentences.iter().map(part) }</dl>
             { for answer.procedures.iter().map(|it| procedure(cx, it)) }
+            // A new tab, because the pasted text is not stored and would be lost.
+            if let Some(page) = &answer.page {
+                <p><a data-testid="log-answer-page" href={cx.links.page(page)} target="_blank">{ t!(cx.messages, "explain-answer-page") }</a></p>
+            }
             { for lesson_link(cx, &answer.lesson).map(|(href, name)| html! { <a {href}>{ name }</a> }) }
         </section>
     }
@@ -167,7 +172,7 @@ fn answer(cx: ViewContext<'_>, answer: &Answer, class: &'static str) -> Html {
 /// Renders a collapsed repair procedure.
 fn procedure(cx: ViewContext<'_>, procedure: &Procedure) -> Html {
     let text = |text: &String| html! { <p>{ sentence(cx, text) }</p> };
-    let other = |it: &Reference| html! { <p>{ repairs::link(&it.id, &it.title) }</p> };
+    let other = |it: &Reference| html! { <p>{ repairs::link(cx, &it.id, &it.title) }</p> };
     let mut steps_before = 0;
     let sections = procedure.sections.iter().map(|section| {
         let start = (steps_before + 1).to_string();
@@ -234,8 +239,8 @@ fn group(cx: ViewContext<'_>, group: &Group) -> Html {
 
 /// Returns the link and label of a lesson, or `None` if `id` is empty.
 fn lesson_link(cx: ViewContext<'_>, id: &str) -> Option<(String, String)> {
-    let href = Route::Lesson { id: id.into(), at: None }.fragment();
-    (!id.is_empty()).then(|| (href, t!(cx.messages, "lesson-n", n = id.trim_start_matches('0'))))
+    let href = cx.links.route(&Route::Lesson { id: id.into(), at: None });
+    (!id.is_empty()).then(|| (href, t!(cx.messages, "lesson-n", n = course::shown_number(id))))
 }
 
 /// Lists the known and the guessed facts of a Lab run that was reconstructed from logs.
@@ -255,7 +260,7 @@ pub(super) fn incident_facts(cx: ViewContext<'_>) -> Option<Html> {
             <summary>{ t!(w, "incident-facts") }</summary>
             { list(true, t!(w, "incident-known")) }
             { list(false, t!(w, "incident-guessed")) }
-            <a data-testid="incident-back" href={Route::Explain.fragment()}>{ t!(w, "incident-back") }</a>
+            <a data-testid="incident-back" href={cx.links.route(&Route::Explain)}>{ t!(w, "incident-back") }</a>
         </details>
     })
 }

@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 use slotscope_tutorial::{
     Lang,
     diagnose::{
-        Label,
+        Label, answer_page,
         incident::{Incident, Replay},
         logs::{self, Candidate, LineGroup, QuotedLine, TimelineEntry, Weight},
         paste::{Explanation, ReadError, Reader},
@@ -73,6 +73,8 @@ pub struct Answer {
     pub procedures: Vec<Procedure>,
     /// The lesson that teaches it: two digits, or empty.
     pub lesson: String,
+    /// The address of the answer page about it.
+    pub page: Option<String>,
 }
 
 /// A part of an answer.
@@ -195,7 +197,8 @@ fn answer(lang: Lang, answer: &logs::Answer, shown: &mut Vec<String>) -> Answer 
         answer.repairs.iter().filter(|id| !shown.contains(id)).cloned().collect();
     let procedures = new.iter().filter_map(|id| repairs::find(id, lang)).collect();
     shown.extend(new);
-    Answer { id: answer.id.clone(), sentences, procedures, lesson: answer.lesson.clone() }
+    let page = answer_page(&answer.id).map(String::from);
+    Answer { id: answer.id.clone(), sentences, procedures, lesson: answer.lesson.clone(), page }
 }
 
 fn sentence(lang: Lang, label: Label, sentence: &logs::Sentence) -> Sentence {
@@ -242,6 +245,12 @@ mod tests {
         let explained = explained(vec![("redis.log", line.into()), ("redis.log", wide)]);
         let row = &explained.groups[0].rows[0];
         assert!(row.line.starts_with("2×  19:06:03.207  redis, redis #2  Failover"), "{row:?}");
+    }
+
+    #[test]
+    fn a_known_error_has_its_answer_page() {
+        let explained = explained(vec![("", b"(error) MOVED 12182 127.0.0.1:7002\n".into())]);
+        assert_eq!(explained.answers[0].page.as_deref(), Some("errors/moved/"));
     }
 
     #[test]

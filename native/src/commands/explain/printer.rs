@@ -6,8 +6,9 @@
 use std::collections::BTreeSet;
 
 use slotscope_tutorial::{
+    course,
     diagnose::{
-        Label,
+        Label, answer_page,
         logs::{Answer, LineGroup, Report, Sentence, Weight},
         paste::Explanation,
         status::State,
@@ -16,7 +17,7 @@ use slotscope_tutorial::{
 };
 
 use crate::{
-    commands::sheets::title,
+    commands::{lab, sheets::title},
     lang::{Lang, t},
     terminal::{escape_controls, format_columns},
 };
@@ -95,7 +96,13 @@ impl Printer {
                 escape_controls(&candidate.check)
             );
         }
-        text + &self.sentence(Label::Advice, &answer.advice, &answer.lesson)
+        text += &self.sentence(Label::Advice, &answer.advice, &answer.lesson);
+        if let Some(path) = answer_page(&answer.id) {
+            let lang = slotscope_tutorial::Lang::from(self.lang).id();
+            let url = format!("http://127.0.0.1:{}/{lang}/{path}", lab::PORT);
+            text += &format!("{}\n", t!(self.lang, "explain-answer-page", url));
+        }
+        text
     }
 
     /// A labelled sentence with the lines that show it; nothing if it is empty.
@@ -199,9 +206,9 @@ impl Printer {
 
     /// A pointer to the lesson, or an empty string if there is none.
     fn lesson_link(&self, lesson: &str) -> String {
-        match lesson.trim_start_matches('0') {
+        match lesson {
             "" => String::new(),
-            number => format!(" → {}", t!(self.lang, "explain-lesson", n = number)),
+            id => format!(" → {}", t!(self.lang, "explain-lesson", n = course::shown_number(id))),
         }
     }
 
@@ -209,13 +216,13 @@ impl Printer {
     fn lessons(&self, report: &Report) -> String {
         let answers = report.answer.iter().chain(&report.also).map(|answer| &answer.lesson);
         let all = report.groups.iter().map(|group| &group.lesson).chain(answers);
-        let ids: BTreeSet<&String> = all.filter(|id| !id.is_empty()).collect();
+        let ids: BTreeSet<_> = all.filter_map(|id| Some((course::number(id)?, id))).collect();
         if ids.is_empty() {
             return String::new();
         }
         let mut text = format!("{}\n", t!(self.lang, "explain-lessons"));
-        for id in ids {
-            text += &format!("  {:>2}  {}\n", id.trim_start_matches('0'), title(id, self.lang));
+        for (number, id) in ids {
+            text += &format!("  {number:>2}  {} ({})\n", title(id, self.lang), course::name(id));
         }
         text
     }
@@ -270,7 +277,7 @@ mod tests {
             "08:34:51.240 2× MASTER",
             "Not known here",
             "08:35:10.174 Nobody knows this",
-            "One server goes silent",
+            " 7  Failure detection: PFAIL and FAIL (failure-detection)",
         ];
         let positions =
             order.map(|part| text.find(part).unwrap_or_else(|| panic!("no `{part}` in\n{text}")));
@@ -349,6 +356,15 @@ mod tests {
         assert_eq!(listed.len(), 4, "{text}");
         assert!(listed[1].starts_with("08:35:09.180 7000  "), "{text}");
         assert!(listed[2].contains("waits 612 ms") && text.contains("Nobody knows this"), "{text}");
+    }
+
+    #[test]
+    fn an_error_links_to_its_page_and_names_its_lesson_by_the_shown_number() {
+        let error = "(error) CLUSTERDOWN Hash slot not served\n";
+        let text = explain(error, Lang::En, false);
+        assert!(text.contains("http://127.0.0.1:7379/en/errors/slot-not-served/\n"), "{text}");
+        let text = explain("(error) CLUSTERDOWN The cluster is down\n", Lang::Zh, false);
+        assert!(text.contains("/zh/errors/clusterdown/\n") && text.contains("第 7 课"), "{text}");
     }
 
     #[test]

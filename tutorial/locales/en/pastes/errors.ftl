@@ -104,6 +104,11 @@ error-full =
     .cause = It has reached maxmemory, and its policy lets it evict nothing more.
     .advice = Compare INFO memory on all masters. Raise maxmemory if the machine has room, or move slots to another master. An eviction policy deletes keys, so use one only for a cache.
 
+error-misconf-aof =
+    .what = A server rejects writes, because it cannot write its AOF.
+    .cause = The disk is full or failing. The end of the message names the system's error.
+    .advice = Keep the server running: its newest data may exist only in memory. Check df -h for the directory in CONFIG GET dir. The server retries by itself, and accepts writes again when INFO persistence shows aof_last_write_status:ok.
+
 error-misconf =
     .what = A server rejects writes, because it cannot write its snapshot or its AOF.
     .cause = The disk is full, the directory is not writable, or there is too little memory for a fork.

@@ -104,6 +104,11 @@ error-full =
     .cause = 内存已经达到 maxmemory，按照淘汰策略也没有键可以淘汰。
     .advice = 对比各主节点的 INFO memory。机器还有内存就调大 maxmemory，或者把一部分槽迁到别的主节点。淘汰策略会删除键，只适合缓存。
 
+error-misconf-aof =
+    .what = 服务器写不了 AOF，所以拒绝写入。
+    .cause = 磁盘满了，或者出了故障。报错的末尾是操作系统给出的原因。
+    .advice = 请让节点保持运行，最新的数据可能只在内存里。用 df -h 检查 CONFIG GET dir 所指的目录。服务器会自动重试，等 INFO persistence 显示 aof_last_write_status:ok，写入就恢复了。
+
 error-misconf =
     .what = 服务器写不了快照或 AOF，所以拒绝写入。
     .cause = 磁盘满了、目录不可写，或者内存不够 fork。

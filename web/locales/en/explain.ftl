@@ -1,0 +1,1 @@
+explain-answer-page = Read more about this, with an example
