@@ -4,6 +4,7 @@
 //! lab-test` installs what they need. Run one stage with `cargo lab-test browser`, or some tests
 //! with `cargo lab-test --only manager::`.
 
+mod answers;
 mod atomic_migration;
 mod attach;
 mod browser;
@@ -34,6 +35,7 @@ mod scripts;
 mod seeds;
 mod sentinel;
 mod sessions;
+mod settings;
 mod staging;
 mod tutorials;
 mod versions;

@@ -200,6 +200,24 @@ fn the_guard_finds_advice_in_every_kind_of_text() {
 }
 
 #[test]
+fn an_answer_may_ask_about_a_command_but_not_recommend_it() {
+    let path = "tutorial/answers/new/answer.en.md";
+    for advice in [
+        "---\nverdict: Use TAKEOVER.\n---",
+        "**Restart it.** That helps.",
+        "## Why {#why}\nIt is stuck.\nSend `CLUSTER RESET`.",
+        "## What to do {#do}\n### Delete nodes.conf",
+        "## What to do {#do}\n- `CLUSTER FORGET` helps.",
+    ] {
+        assert_eq!(check(path, advice, "").len(), 1, "{advice}");
+    }
+    let questions = "---\nalso: use FORCE\n---\n### Is FORCE safe?";
+    assert_eq!(check(path, questions, ""), [""; 0]);
+    let found = check(path, "```command\nFLUSHALL\n```", "in tutorial/\ndescribes FLUSHALL");
+    assert!(found[0].contains("`FLUSHALL`"), "{found:?}");
+}
+
+#[test]
 fn a_worksheet_command_needs_a_reference_in_the_text_of_its_own_step() {
     let files = [
         (

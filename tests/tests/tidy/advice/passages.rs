@@ -13,7 +13,7 @@ const STEP_TEXTS: [&str; 2] =
 /// What a passage is for, as far as its file's format says.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
-    /// An `.advice` or `.check` of `explain`. No declaration can exempt it.
+    /// An `.advice` or `.check` of `explain`, or a line to type in an answer. No declaration can exempt it.
     Instruction,
     /// What happened, or why: `.what` and `.why` of `explain`, a drill's alert and cause. It may name a command.
     Report,
@@ -66,6 +66,8 @@ pub fn extract(file: &File, all: &[File]) -> Vec<Passage> {
         || is(&["/README.md", "/Cargo.toml", "/plan.txt", ".run", ".svg", "/screens.toml"])
     {
         Vec::new()
+    } else if is(&[".md"]) && is_in(&["tutorial/answers/"]) {
+        answer(&file.text)
     } else if is(&[".md"]) {
         markdown(&file.text)
     } else if is_worksheet(path) {
@@ -159,6 +161,36 @@ fn markdown(text: &str) -> Vec<Passage> {
                 Some(paragraph) => paragraph.text.extend([" ", row]),
                 None => all.push(Passage { line, kind, text: row.trim_start_matches("- ").into() }),
             }
+        }
+    }
+    all
+}
+
+/// The verdict, headings, paragraphs, list items and block rows of an answer page. The readers' own questions and
+/// false beliefs are left out.
+fn answer(text: &str) -> Vec<Passage> {
+    static MARKUP: LazyLock<Regex> =
+        LazyLock::new(|| Regex::new(r"^[#-]+ |\*\*|\(term:[\w-]+\)").unwrap());
+    let mut all: Vec<Passage> = Vec::new();
+    let (mut block, mut continues) = (None, false);
+    for (line, row) in (1..).zip(text.trim_start_matches('\u{feff}').lines()) {
+        let follows_paragraph = std::mem::take(&mut continues);
+        if let Some(name) = row.strip_prefix("```").or((row == "---").then_some("front")) {
+            block = block.xor(Some(name));
+            continue;
+        }
+        let kind = match block {
+            _ if row.is_empty() || row.starts_with('#') && row.ends_with(['?', '？']) => continue,
+            Some("command") => Kind::Instruction,
+            None | Some("figure") => Kind::Text,
+            Some(_) if row.starts_with("verdict:") => Kind::Text,
+            Some(_) => continue,
+        };
+        continues = block.is_none() && !row.starts_with('#');
+        let text = MARKUP.replace_all(row, "").into_owned();
+        match all.last_mut().filter(|_| follows_paragraph && continues && !row.starts_with('-')) {
+            Some(paragraph) => paragraph.text.extend([" ", &text]),
+            None => all.push(Passage { line, kind, text }),
         }
     }
     all
