@@ -63,25 +63,6 @@ pub fn term(id: &str) -> Option<&'static Term> {
     terms().iter().find(|term| term.id == id)
 }
 
-/// A definition has wrong markup, or a link to something that does not exist.
-#[cfg(feature = "parse")]
-#[derive(Debug, thiserror::Error)]
-#[error("{cause}, in `{text}`")]
-pub struct DefinitionError {
-    text: String,
-    cause: String,
-}
-
-/// Parses the definition of a term or a setting, which has the inline markup of lessons.
-///
-/// # Errors
-/// The markup is wrong.
-#[cfg(feature = "parse")]
-pub fn parse_definition(text: &str, lang: Lang) -> Result<crate::Text, DefinitionError> {
-    crate::lesson::markdown::inline::parse(text, lang.id())
-        .map_err(|cause| DefinitionError { text: text.into(), cause: cause.to_string() })
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;

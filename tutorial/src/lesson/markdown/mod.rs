@@ -8,6 +8,7 @@
 
 mod body;
 mod compat;
+mod definition;
 mod error;
 mod fence;
 pub(crate) mod front_matter;
@@ -23,6 +24,7 @@ use std::{
     path::{Path, PathBuf},
 };
 
+pub use self::definition::{DefinitionError, parse_definition};
 pub use self::error::LessonError;
 pub(crate) use self::error::{Cause, LineError};
 pub use self::situation::{LoadedSituation, load_situations};

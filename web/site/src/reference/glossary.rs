@@ -6,6 +6,7 @@ use anyhow::{Context as _, Result};
 use slotscope_tutorial::{
     Lang, Span, Text,
     glossary::{self, Term},
+    lesson::markdown::parse_definition,
 };
 use slotscope_web::t;
 use yew::prelude::*;
@@ -52,7 +53,7 @@ pub(crate) fn load(dir: &Path, lang: Lang) -> Result<Vec<Definition>> {
             term,
             name: names.remove(0),
             aliases: names,
-            text: glossary::parse_definition(text, lang)?,
+            text: parse_definition(text, lang)?,
         })
     };
     glossary::terms().iter().filter(|term| term.topic.is_some()).map(define).collect()

@@ -4,7 +4,7 @@ use std::{collections::BTreeMap, path::Path};
 
 use anyhow::{Context as _, Result};
 use serde::Deserialize;
-use slotscope_tutorial::{Lang, Span, Text, glossary::parse_definition};
+use slotscope_tutorial::{Lang, Span, Text, lesson::markdown::parse_definition};
 use slotscope_web::t;
 use yew::prelude::*;
 
