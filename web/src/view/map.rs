@@ -44,7 +44,7 @@ pub(super) fn header(cx: ViewContext<'_>, lead: &str) -> Html {
             LessonStatus::New | LessonStatus::Begun(_) => t!(w, "map-go-on", n = entry.number),
             LessonStatus::Passed | LessonStatus::PassedWithHelp => t!(w, "map-again", n = entry.number),
         };
-        html! { <a class="site-button primary" data-testid="map-next" href={href(cx, entry)}>{ label }{ Icon::Next.view() }</a> }
+        html! { <a class="site-button filled" data-testid="map-next" href={href(cx, entry)}>{ label }{ Icon::Next.view() }</a> }
     });
     let tab = |route: Route, label: String, count: usize| {
         let is_current = (route == Route::Map) == (page.route == Route::Map);
