@@ -11,10 +11,16 @@ use std::{
     time::{Duration, Instant},
 };
 
-use fantoccini::{Client, ClientBuilder, Locator, elements::Element, error::CmdError};
+use fantoccini::{
+    Client, ClientBuilder, Locator,
+    elements::Element,
+    error::CmdError,
+    wd::{TimeoutConfiguration, WebDriverCompatibleCommand},
+};
 use hyper_util::client::legacy::connect::HttpConnector;
 use serde_json::{Map, Value, json};
 use tempfile::TempDir;
+use url::Url;
 
 use crate::{
     paths,
@@ -133,6 +139,20 @@ fn children(parent: u32) -> Vec<u32> {
     list.split_whitespace().filter_map(|pid| pid.parse().ok()).collect()
 }
 
+/// A command of the `DevTools` protocol, which chromedriver passes on to the tab.
+#[derive(Debug)]
+struct DevToolsCommand(Value);
+
+impl WebDriverCompatibleCommand for DevToolsCommand {
+    fn endpoint(&self, base: &Url, session: Option<&str>) -> Result<Url, url::ParseError> {
+        base.join(&format!("session/{}/goog/cdp/execute", session.unwrap_or_default()))
+    }
+
+    fn method_and_body(&self, _: &Url) -> (http::Method, Option<String>) {
+        (http::Method::POST, Some(self.0.to_string()))
+    }
+}
+
 impl Page {
     async fn open(port: u16, shell: Option<&Path>, folder: &TempDir, window: Window) -> Self {
         let Window(width, height, mobile) = window;
@@ -173,6 +193,39 @@ impl Page {
     /// Goes to an address.
     pub async fn goto(&self, url: &str) {
         self.client.goto(url).await.unwrap();
+    }
+
+    /// Sends a command of the `DevTools` protocol.
+    pub async fn devtools(&self, command: &str, params: Value) {
+        let command = DevToolsCommand(json!({ "cmd": command, "params": params }));
+        self.client.issue_cmd(command).await.unwrap();
+    }
+
+    /// Switches the pages' own scripts off. [`Page::run`] still works.
+    pub async fn disable_javascript(&self) {
+        self.devtools("Emulation.setScriptExecutionDisabled", json!({ "value": true })).await;
+    }
+
+    /// Directs all commands to this iframe, until the next [`Page::goto`].
+    pub async fn enter_frame(&self, css: &str) {
+        self.find(css).await.enter_frame().await.unwrap();
+    }
+
+    /// Lets [`Page::run_async`] take longer than the driver's 30 seconds.
+    pub async fn set_script_timeout(&self, timeout: Duration) {
+        let timeouts = TimeoutConfiguration::new(Some(timeout), None, None);
+        self.client.update_timeouts(timeouts).await.unwrap();
+    }
+
+    /// The tab's address.
+    pub async fn url(&self) -> String {
+        self.client.current_url().await.unwrap().into()
+    }
+
+    /// The addresses of all files that the page has requested.
+    pub async fn requests(&self) -> Vec<String> {
+        let script = "return performance.getEntriesByType('resource').map((entry) => entry.name)";
+        serde_json::from_value(self.run(script, vec![]).await).unwrap()
     }
 
     /// Loads the page again.

@@ -27,6 +27,7 @@ pub mod raw_replies;
 pub mod relay;
 pub mod sentinel;
 pub mod server;
+pub mod site;
 pub mod slot_migration;
 pub mod table;
 #[cfg(unix)]

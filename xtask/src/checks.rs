@@ -117,6 +117,11 @@ const STAGES: &[Stage] = &[
         run: Run::OnRequest(language),
     },
     Stage {
+        name: "audit",
+        description: "only when named: the accessibility audit of every page of the site",
+        run: Run::OnRequest(audit),
+    },
+    Stage {
         name: "wine",
         description: "only when named: the Windows program under Wine",
         run: Run::OnRequest(cross::wine),
@@ -278,8 +283,18 @@ fn bundle() -> Result<()> {
 }
 
 fn language() -> Result<()> {
+    ignored_browser_tests("third_language")
+}
+
+fn audit() -> Result<()> {
+    program()?;
+    ignored_browser_tests("site")
+}
+
+/// Runs the tests of a module that are too slow for every change.
+fn ignored_browser_tests(module: &str) -> Result<()> {
     packages::ensure(packages::BROWSER)?;
-    let filter = "binary(system) and test(/^browser::third_language::/)";
+    let filter = &format!("binary(system) and test(/^browser::{module}::/)");
     run::run(nextest::command()?.args(["--run-ignored", "only", "--no-capture", "-E", filter]))
 }
 

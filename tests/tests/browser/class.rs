@@ -156,7 +156,7 @@ fn a_class_sees_a_failover_together() {
         // The results contain the texts of the question and the answers.
         let (_, results) = teacher.request("results?lang=en", None).await;
         let csv = results["csv"].as_str().unwrap();
-        assert!(csv.contains(",Lesson 9: ") && csv.contains(",Student 0,2,0,7006,"), "{csv}");
+        assert!(csv.contains(",Lesson 8: ") && csv.contains(",Student 0,2,0,7006,"), "{csv}");
         page.click(&id("class-lead")).await;
         for student in students {
             student.join().unwrap();

@@ -23,9 +23,9 @@ async fn paste(page: &Page, text: &str) {
     page.run(script, vec![json!(id("own-text")), json!(text)]).await;
 }
 
-/// Returns the number of network requests that the page has made.
-async fn requests(page: &Page) -> serde_json::Value {
-    page.run("return performance.getEntriesByType('resource').length", vec![]).await
+/// Counts the page's requests, except for fonts, which load when a text first needs them.
+async fn requests(page: &Page) -> usize {
+    page.requests().await.iter().filter(|url| !url.ends_with(".woff2")).count()
 }
 
 #[test]

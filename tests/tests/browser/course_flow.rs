@@ -1,16 +1,14 @@
 //! Typing a lesson's task, following its link into the Lab and back, and moving progress to another
 //! browser.
 
-use serde_json::json;
 use slotscope_tests::browser::{self, DESKTOP, id, with};
 
-use super::{Lab, lab_actions::press, open};
+use super::{Lab, go, lab_actions::press, open, reload};
 
 #[test]
 fn a_task_is_typed_the_lab_is_visited_and_progress_is_transferred() {
     let lab = Lab::start();
-    let routes = ["learn/05?at=turn", "learn/05?at=end", "learn"];
-    let [task, end, map] = routes.map(|route| lab.url("en", route));
+    let task = lab.url("en", "learn/05?at=turn");
     browser::drive_with_downloads("onward", &DESKTOP, |page| async move {
         open(&page, &task, "en").await;
         let line = "redis-cli --cluster reshard 127.0.0.1:7000 --cluster-slots 867 --cluster-yes \
@@ -20,7 +18,7 @@ fn a_task_is_typed_the_lab_is_visited_and_progress_is_transferred() {
         page.wait_for(&with("check", &[("data-met", "true")])).await;
         assert!(page.text(&id("terminal")).await.unwrap().contains("Moving slot 866"));
 
-        page.goto(&end).await;
+        go(&page, "#/learn/05?at=end").await;
         page.click(&with("lesson-door", &[("data-to", "lab")])).await;
         page.wait_for(&with("errand", &[("data-done", "false")])).await;
         page.click(&id("form-cancel")).await;
@@ -34,20 +32,19 @@ fn a_task_is_typed_the_lab_is_visited_and_progress_is_transferred() {
         page.click(&format!("{} a", id("errand"))).await;
         page.wait_for(&with("lesson", &[("data-screen", "end")])).await;
 
-        page.goto(&map).await;
+        go(&page, "#/learn").await;
         page.click(&id("luggage-file")).await;
         let exported = String::from_utf8(page.download("progress.slotscope").await).unwrap();
         // Reload first, so that the page does not save its progress again after the storage is
         // cleared.
-        page.reload().await;
+        reload(&page).await;
         page.run("localStorage.clear()", vec![]).await;
-        page.reload().await;
+        reload(&page).await;
         let new = with("map-lesson", &[("data-lesson", "05"), ("data-status", "new")]);
         page.wait_for(&new).await;
-        let import = "location.hash = '#/learn?progress=' + arguments[0]";
-        page.run(import, vec![json!(exported[..exported.len() - 9])]).await;
+        go(&page, &format!("#/learn?progress={}", &exported[..exported.len() - 9])).await;
         page.wait_for(&with("notice", &[("data-kind", "luggage-damaged")])).await;
-        page.run(import, vec![json!(exported)]).await;
+        go(&page, &format!("#/learn?progress={exported}")).await;
         page.wait_for(&with("notice", &[("data-kind", "luggage-added")])).await;
         let five = with("map-lesson", &[("data-lesson", "05")]);
         page.wait_for(&format!("{five}:not([data-status=new])")).await;

@@ -4,11 +4,10 @@
 
 use std::time::Duration;
 
-use serde_json::json;
 use slotscope_tests::browser::{self, DESKTOP, PHONE, Page, id, with};
 
 use super::{
-    Lab, is_han, open,
+    Lab, go, is_han, open, reload,
     screens::{AUDIT, audit_source, check_layout, strings},
 };
 
@@ -56,10 +55,6 @@ async fn tab_to(page: &Page, test_id: &str) {
     panic!("Tab does not reach {test_id}");
 }
 
-async fn go(page: &Page, fragment: &str) {
-    page.run("location.hash = arguments[0]", vec![json!(fragment)]).await;
-}
-
 /// Adds the layout and accessibility problems of this screen.
 async fn inspect(page: &Page, where_: &str, found: &mut Vec<String>) {
     check_layout(page, where_, found).await;
@@ -102,10 +97,8 @@ fn a_trap_is_played_by_keyboard_alone_priced_sent_and_tried_again() {
         let harm = with("drill-price", &[("data-harm", "true")]);
         let price = page.text(&harm).await.unwrap();
         assert!(price.contains(FORCE) && price.contains("writes lost"), "{price}");
-        assert_eq!(
-            page.attr(&id("drill-procedure"), "href").await.unwrap(),
-            "#/repairs/start-server"
-        );
+        let procedure = page.attr(&id("drill-procedure"), "href").await.unwrap();
+        assert!(procedure.ends_with("/en/repairs/start-server/"), "{procedure}");
         let node = |role| with("node", &[("data-node", "7005"), ("data-role", role)]);
         page.wait_for(&node("replica")).await;
         inspect(&page, "the debrief", &mut found).await;
@@ -130,7 +123,7 @@ fn a_trap_is_played_by_keyboard_alone_priced_sent_and_tried_again() {
         await_face(&page, "incident").await;
         press(&page, &format!("start 7002{ENTER}")).await;
         await_entries(&page, 3).await;
-        page.reload().await;
+        reload(&page).await;
         await_entries(&page, 3).await;
         page.run("history.back()", vec![]).await;
         page.wait_for_within(&priced, PATIENCE).await;

@@ -188,6 +188,7 @@ fn branches_are_kept_and_shared_in_a_link() {
         let watch = "navigator.clipboard.writeText = (text) => { window.copied = text; return \
                      Promise.resolve(); };";
         page.run(watch, vec![]).await;
+        page.click(&id("share-menu")).await;
         page.click(&id("share")).await;
         let copied = async || {
             let link = page.run("return window.copied", vec![]).await;
@@ -201,6 +202,7 @@ fn branches_are_kept_and_shared_in_a_link() {
         // A failed clipboard write is reported.
         let refuse = "navigator.clipboard.writeText = () => Promise.reject(new Error('no'));";
         page.run(refuse, vec![]).await;
+        page.click(&id("share-menu")).await;
         page.click(&id("share")).await;
         page.wait_for(&with("notice", &[("data-kind", "not-copied")])).await;
         page.wait_for(&id("notice-text")).await;

@@ -7,7 +7,7 @@ use slotscope_tests::{
 };
 use slotscope_tutorial::load_dir;
 
-use super::{Lab, open};
+use super::{Lab, open, reload};
 
 /// More presses than any lesson needs.
 const PRESSES_MAX: usize = 80;
@@ -114,11 +114,10 @@ fn completing_lessons_1_and_5_updates_the_map() {
     browser::drive("lesson-05", &DESKTOP, |page| async move {
         open(&page, &first, "zh").await;
         assert_eq!(play(&page).await.len(), 9);
-        page.goto(&fifth).await;
+        open(&page, &fifth, "zh").await;
         page.wait_for(&with("lesson", &[("data-lesson", "05")])).await;
         assert_eq!(play(&page).await.len(), 11);
-        page.click(&id("menu")).await;
-        page.click(&id("to-map")).await;
+        page.click("header nav a[href$='/learn/']").await;
         for (lesson, status) in [("01", "passed"), ("05", "passed"), ("02", "new")] {
             let cell = [("data-lesson", lesson), ("data-status", status)];
             page.wait_for(&with("map-lesson", &cell)).await;
@@ -144,8 +143,7 @@ fn progress_is_restored() {
             page.wait_for(&with("lesson", &[("data-screen", &before.0)])).await;
             assert_eq!(page.attr(&id("lesson"), "data-ticks").await, ticks);
         };
-        page.click(&id("menu")).await;
-        page.click(&id("to-lab")).await;
+        page.click("header nav a[href$='/lab/']").await;
         page.wait_for(&with("app", &[("data-route", "lab")])).await;
         page.run("history.back()", vec![]).await;
         assert_restored("en").await;
@@ -156,8 +154,8 @@ fn progress_is_restored() {
             page.run(stored, vec![]).await.as_str().map(|_| ())
         })
         .await;
-        page.reload().await;
-        assert_restored("en").await;
+        reload(&page).await;
+        assert_restored("zh").await;
         // The menu can reset the lesson.
         page.click(&id("menu")).await;
         page.click(&id("start-over")).await;
@@ -183,11 +181,10 @@ fn progress_from_the_first_release_is_restored() {
             };
             let (_, lesson) = all.iter().find(|(_, lesson)| lesson.id == number).unwrap();
             let expected = &lesson.screens[lesson.screen_index(screen).unwrap()].id;
-            page.goto(&url).await;
+            open(&page, &url, "en").await;
             let store = "localStorage.setItem('slotscope-lesson-' + arguments[0], arguments[1])";
             page.run(store, vec![json!(number), json!(value)]).await;
-            page.goto(&lab.url("en", &format!("learn/{number}"))).await;
-            page.reload().await;
+            open(&page, &lab.url("en", &format!("learn/{number}")), "en").await;
             page.wait_for(&with("lesson", &[("data-lesson", number), ("data-screen", expected)]))
                 .await;
             let now = page.attr(&id("lesson"), "data-ticks").await.unwrap();
@@ -207,8 +204,7 @@ fn bad_urls_and_bad_storage_are_reported() {
         open(&page, &unknown, "en").await;
         page.wait_for(&notice("lesson")).await;
         page.run("localStorage.setItem('slotscope-lesson-09', 'step=3')", vec![]).await;
-        page.goto(&url).await;
-        page.reload().await;
+        open(&page, &url, "en").await;
         page.wait_for(&notice("progress-old")).await;
         page.wait_for(&with("lesson", &[("data-screen", "spares")])).await;
         let full = "Storage.prototype.setItem = () => { throw new Error('full') }";

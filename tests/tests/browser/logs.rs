@@ -9,7 +9,7 @@ use slotscope_tests::{
 };
 
 use super::{
-    Lab,
+    Lab, go,
     lab::{act_on_node, set_playing, set_time},
     open,
     screens::check_layout,
@@ -42,7 +42,7 @@ const TRACES: &str = "const names = performance.getEntriesByType('resource').map
 
 /// Opens the Explain view and checks that it explains a short log.
 pub(super) async fn assert_explain_works(page: &Page) {
-    page.run("location.hash = '#/explain'", vec![]).await;
+    go(page, "#/explain").await;
     page.wait_for(&id("log")).await;
     page.run(PASTE, vec![json!(id("log")), json!(LOG)]).await;
     page.wait_for(&id("log-answer")).await;
@@ -159,7 +159,7 @@ fn a_real_failover_is_replayed_and_can_be_prevented() {
         page.wait_for_within(&node("23100", "data-master", "23103"), TIMEOUT).await;
 
         // Replay with a manual failover first, so that the killed server is only a replica.
-        page.run("location.hash = '#/explain'", vec![]).await;
+        go(&page, "#/explain").await;
         page.click(&id("log-stage")).await;
         page.wait_for(&node("23103", "data-master", "23100")).await;
         act_on_node(&page, "23103", "action-hand-over").await;

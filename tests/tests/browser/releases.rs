@@ -4,13 +4,13 @@
 
 use std::fs;
 
-use serde_json::{Value, json};
+use serde_json::Value;
 use slotscope_tests::{
     browser::{self, DESKTOP, Page, id, with},
     paths,
 };
 
-use super::{Lab, open};
+use super::{Lab, go, open, reload};
 
 fn sample() -> Value {
     let path = paths::root().join("tests/data/releases/2e9e6517/browser.json");
@@ -70,60 +70,76 @@ async fn expect_link(page: &Page, shows: &Value) {
     assert_eq!(page.count(&id("notice")).await, 0);
 }
 
+/// Opens every link of the sample on the site at `address`.
+pub(super) async fn assert_old_links_work(page: &Page, address: &str) {
+    for link in sample()["links"].as_array().unwrap() {
+        println!("{}", link["name"]);
+        let fragment = text(&link["fragment"]);
+        let query = if fragment.starts_with('?') { "" } else { "?lang=en&motion=reduced" };
+        page.goto("about:blank").await;
+        open(page, &format!("{address}/{query}{fragment}"), "en").await;
+        expect_link(page, &link["shows"]).await;
+    }
+}
+
+pub(super) async fn store_old_progress(page: &Page) {
+    let stored = vec![sample()["localStorage"].clone()];
+    page.run("Object.assign(localStorage, arguments[0])", stored).await;
+}
+
+/// Checks every lesson and drill of the sample, starting from the course map.
+pub(super) async fn assert_old_progress_shows(page: &Page) {
+    let sample = sample();
+    let shows = |part: &str| sample["progress_shows"][part].as_object().unwrap();
+    for (lesson, status) in shows("map") {
+        let attributes = [("data-lesson", lesson.as_str()), ("data-status", &text(status))];
+        page.wait_for(&with("map-lesson", &attributes)).await;
+    }
+    for (lesson, expected) in shows("lessons") {
+        go(page, &format!("#/learn/{lesson}")).await;
+        expect(page, "lesson", expected, &["screen", "face", "ticks"]).await;
+    }
+    go(page, "#/drills").await;
+    for (drill, verdict) in shows("drills") {
+        let attributes = [("data-drill", drill.as_str()), ("data-verdict", &text(verdict))];
+        page.wait_for(&with("drill-cell", &attributes)).await;
+    }
+}
+
 #[test]
 fn old_links_show_the_same_state() {
     let lab = Lab::start();
     let address = lab.address.clone();
     browser::drive("old-links", &DESKTOP, |page| async move {
-        for link in sample()["links"].as_array().unwrap() {
-            println!("{}", link["name"]);
-            let fragment = text(&link["fragment"]);
-            let query = if fragment.starts_with('?') { "" } else { "?lang=en&motion=reduced" };
-            page.goto("about:blank").await;
-            open(&page, &format!("{address}/{query}{fragment}"), "en").await;
-            expect_link(&page, &link["shows"]).await;
-        }
+        assert_old_links_work(&page, &address).await;
     });
 }
 
-/// Loads the course map with `restore` done to an empty profile, and checks every lesson and drill.
+/// Loads the course map with `restore` done to an empty profile, and checks the progress.
 fn check_progress(name: &str, restore: impl AsyncFnOnce(&Page, &Value) + 'static) {
     let lab = Lab::start();
-    let home = lab.url("en", "");
+    let map = lab.url("en", "learn");
     browser::drive(name, &DESKTOP, |page| async move {
-        let sample = sample();
-        open(&page, &format!("{home}learn"), "en").await;
-        restore(&page, &sample).await;
-        let shows = |part: &str| sample["progress_shows"][part].as_object().unwrap();
-        for (lesson, status) in shows("map") {
-            let attributes = [("data-lesson", lesson.as_str()), ("data-status", &text(status))];
-            page.wait_for(&with("map-lesson", &attributes)).await;
-        }
-        for (lesson, expected) in shows("lessons") {
-            page.goto(&format!("{home}learn/{lesson}")).await;
-            expect(&page, "lesson", expected, &["screen", "face", "ticks"]).await;
-        }
-        page.goto(&format!("{home}drills")).await;
-        for (drill, verdict) in shows("drills") {
-            let attributes = [("data-drill", drill.as_str()), ("data-verdict", &text(verdict))];
-            page.wait_for(&with("drill-cell", &attributes)).await;
-        }
+        open(&page, &map, "en").await;
+        restore(&page, &sample()).await;
+        assert_old_progress_shows(&page).await;
     });
 }
 
 #[test]
 fn old_progress_opens_from_local_storage() {
-    check_progress("old-storage", async |page, sample| {
-        let stored = vec![sample["localStorage"].clone()];
-        page.run("Object.assign(localStorage, arguments[0])", stored).await;
-        page.reload().await;
+    check_progress("old-storage", async |page, _| {
+        store_old_progress(page).await;
+        reload(page).await;
     });
 }
 
 #[test]
 fn old_progress_opens_from_a_link() {
     check_progress("old-progress-link", async |page, sample| {
-        page.run("location.hash = arguments[0]", vec![json!(sample["progress_link"])]).await;
+        let root = page.attr("html", "data-root").await.unwrap();
+        let link = text(&sample["progress_link"]);
+        open(page, &format!("{root}?motion=reduced{link}"), "en").await;
     });
 }
 

@@ -10,7 +10,7 @@ use slotscope_tests::{
 };
 
 use super::{
-    Lab,
+    Lab, go,
     lab::{act_on_node, set_playing},
     lessons::wait_for_lesson_text,
     open,
@@ -40,7 +40,7 @@ pub(crate) fn strings(value: &Value) -> Vec<String> {
 
 /// Returns the routes of the intro and all lessons.
 async fn routes(page: &Page) -> Vec<String> {
-    page.run("location.hash = '#/learn'", vec![]).await;
+    go(page, "#/learn").await;
     page.wait_for(&id("map-lesson")).await;
     let ids = strings(&page.run(LESSONS, vec![json!(id("map-lesson"))]).await);
     assert!(ids.len() >= 7, "{ids:?}");
@@ -73,7 +73,7 @@ async fn check_and_advance(
 
 /// Navigates to a lesson without reloading.
 async fn open_lesson(page: &Page, route: &str) {
-    page.run("location.hash = arguments[0]", vec![json!(format!("#/{route}"))]).await;
+    go(page, &format!("#/{route}")).await;
     let lesson = route.strip_prefix("learn/").unwrap_or("00");
     page.wait_for(&with("lesson", &[("data-lesson", lesson)])).await;
     wait_for_lesson_text(page).await;
@@ -111,7 +111,7 @@ async fn check_all_lessons(page: &Page, problems: &mut Vec<String>) {
 
 /// Checks the situation list, then each lab tab and action with one node killed.
 async fn check_all_tools(page: &Page, problems: &mut Vec<String>) {
-    page.run("location.hash = '#/situations'", vec![]).await;
+    go(page, "#/situations").await;
     page.wait_for(&id("situation")).await;
     check_layout(page, "the situations", problems).await;
     page.click(&with("situation", &[("data-situation", "01-quiet")])).await;
@@ -121,7 +121,7 @@ async fn check_all_tools(page: &Page, problems: &mut Vec<String>) {
     page.click(&id("log-explain")).await;
     page.wait_for(&id("told")).await;
     check_layout(page, "a log, explained", problems).await;
-    page.run("location.hash = '#/lab'", vec![]).await;
+    go(page, "#/lab").await;
     page.wait_for(&id("tab-log")).await;
     set_playing(page, false).await;
     act_on_node(page, "7002", "action-kill").await;
@@ -208,7 +208,7 @@ fn projectors_narrow_windows_and_the_dark_theme_are_readable() {
                 problems.extend(strings(&page.run_async(AUDIT, vec![]).await.unwrap()));
             }
             for route in ["learn", "situations", "lab"] {
-                page.run("location.hash = arguments[0]", vec![json!(format!("#/{route}"))]).await;
+                go(&page, &format!("#/{route}")).await;
                 let app = if route == "learn" { "map" } else { route };
                 page.wait_for(&with("app", &[("data-route", app)])).await;
                 problems.extend(strings(&page.run_async(AUDIT, vec![]).await.unwrap()));

@@ -24,7 +24,7 @@ const MASK: char = '囗';
 
 const COMMANDS: [&str; 9] = [
     "sheet",
-    "sheet 09",
+    "sheet failover",
     "sheet 18",
     "drill",
     "drill 08 --simulated",
@@ -43,6 +43,9 @@ const SCREENS: [(&str, &str); 7] = [
     ("drills", "drill-cell"),
     ("drills/02", "drill-alert"),
 ];
+/// Pages without the app.
+const STATIC_PAGES: [&str; 5] =
+    ["answers/", "answers/wait/", "errors/moved/", "teach/", "install/"];
 
 fn mask(text: &str) -> String {
     text.chars().map(|c| if is_han(c) { MASK } else { c }).collect()
@@ -63,10 +66,14 @@ fn add_language(copy: &Path) {
     for name in files.lines() {
         let bytes = fs::read(paths::root().join(name)).unwrap();
         write(name, &bytes);
+        // With a new time, cargo would compile the unchanged core again on every run.
+        let modified = fs::metadata(paths::root().join(name)).unwrap().modified().unwrap();
+        fs::File::open(copy.join(name)).unwrap().set_modified(modified).unwrap();
         let translation =
             name.replace("/zh/", &format!("/{LANG}/")).replace(".zh.", &format!(".{LANG}."));
         if let (true, Ok(text)) = (translation != name, str::from_utf8(&bytes)) {
-            write(&translation, mask(text).as_bytes());
+            let text = mask(text).replace("\nlang: zh\n", &format!("\nlang: {LANG}\n"));
+            write(&translation, text.as_bytes());
         }
     }
     let list = fs::read_to_string(copy.join("tutorial/src/lang.rs")).unwrap();
@@ -106,6 +113,7 @@ fn a_new_language_takes_only_new_files_and_one_line() {
     paths::use_program(program);
     let lab = Lab::with_dist(Some(&dist));
     let homes = ["zh", LANG].map(|lang| (lang, lab.url(lang, "")));
+    let address = lab.address.clone();
     browser::drive("third-language", &DESKTOP, |page| async move {
         for (route, testid) in SCREENS {
             let mut texts = Vec::new();
@@ -118,6 +126,13 @@ fn a_new_language_takes_only_new_files_and_one_line() {
             }
             assert!(texts[1].contains(MASK), "{route}: {}", texts[1]);
             assert_eq!(texts[1], mask(&texts[0]), "{route}");
+        }
+        for path in STATIC_PAGES {
+            let text = async |lang: &str| {
+                page.goto(&format!("{address}/{lang}/{path}")).await;
+                page.text("main").await.unwrap().replace(|c: char| !c.is_alphanumeric(), "")
+            };
+            assert_eq!(text(LANG).await, mask(&text("zh").await), "{path}");
         }
     });
 }

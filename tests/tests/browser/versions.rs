@@ -3,7 +3,7 @@
 use slotscope_tests::browser::{self, DESKTOP, id, with};
 
 use super::{
-    Lab,
+    Lab, go,
     lab::{SCENARIO_TIMEOUT, set_playing},
     open,
     screens::check_layout,
@@ -55,7 +55,7 @@ fn chosen_version_is_saved_highlighted_and_compared() {
         page.click(&id("compare-end")).await;
         page.wait_for(&with_version("like-sign", "valkey-9")).await;
 
-        page.run("location.hash = '#/situations'", vec![]).await;
+        go(&page, "#/situations").await;
         page.click(&format!("{} {}", id("situations-versions"), id("situation"))).await;
         page.wait_for(&format!("{} {}", id("twins"), id("begin"))).await;
         assert_eq!((page.count(&id("side")).await, page.count(&id("side-fact")).await), (2, 0));

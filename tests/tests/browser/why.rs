@@ -6,7 +6,7 @@ use slotscope_tests::browser::{self, DESKTOP, id, with};
 use slotscope_tutorial::load_situations;
 
 use super::{
-    Lab,
+    Lab, go,
     lab::{SCENARIO_TIMEOUT, act_on_node},
     lab_actions::press,
     open,
@@ -28,7 +28,7 @@ fn each_denied_vote_has_a_counterfactual() {
         open(&page, &url, "en").await;
         let mut reasons = Vec::new();
         for situation in ids {
-            page.run("location.hash = '#/situations'", vec![]).await;
+            go(&page, "#/situations").await;
             page.click(&with("situation", &[("data-situation", &situation)])).await;
             page.wait_for(&with("why-card", &[("data-taken", "false")])).await;
             let reason = page.attr(&id("why-card"), "data-reason").await.unwrap();
@@ -42,7 +42,7 @@ fn each_denied_vote_has_a_counterfactual() {
             reasons.push(reason);
         }
         // Only the node that was told to forget the master does not know it.
-        page.run("location.hash = '#/situations'", vec![]).await;
+        go(&page, "#/situations").await;
         page.click(&with("situation", &[("data-situation", "20-master-forgotten")])).await;
         for (observer, known) in [("7000", "false"), ("7001", "true")] {
             page.select(&id("eyes"), observer).await;
@@ -70,7 +70,7 @@ fn explains_a_disabled_rule_and_an_inevitable_write_loss() {
             let line = with("promise", &[("data-state", state)]);
             page.wait_for_within(&format!(".half.{class} {line}"), SCENARIO_TIMEOUT).await;
         }
-        page.run("location.hash = '#/situations'", vec![]).await;
+        go(&page, "#/situations").await;
         page.click(&with("situation", &[("data-situation", "05-copy-behind")])).await;
         page.click(&id("play")).await;
         page.wait_for_within(&with("mark", &[("data-kind", "lost")]), SCENARIO_TIMEOUT).await;
