@@ -1,8 +1,8 @@
 //! `cargo lab-bench`: throughput, memory and failover time, beside real servers in one run.
 //!
 //! All servers run with the same directives and are measured in turn, for several rounds, so that
-//! load on the machine affects all of them. The median is printed. [`world`] has no peer: it
-//! measures the simulator.
+//! load on the machine affects all of them. The median is printed. [`world`] and [`site`] have no
+//! peer: they measure the simulator and the web pages.
 //!
 //! The last column of each table is the project's target.
 
@@ -14,6 +14,7 @@ mod fill;
 mod memory;
 mod reshard;
 mod sentinel;
+mod site;
 mod speed;
 mod table;
 mod world;
@@ -35,7 +36,7 @@ use tokio::signal::unix::{SignalKind, signal};
 const PEERS: [ServerKind; 2] = [ServerKind::Redis8, ServerKind::Valkey];
 
 const HELP: &str = "\
-cargo lab-bench [speed] [memory] [failover] [sentinel] [reshard] [world] [options]
+cargo lab-bench [speed] [memory] [failover] [sentinel] [reshard] [world] [site] [options]
 
 speed                 redis-benchmark -c 50: GET, SET and INCR, at -P 1 and -P 16, beside
                       Redis 8.8 and Valkey 9.1: the ratio is to the faster one
@@ -44,9 +45,11 @@ failover              kill -9 of a master to the first accepted write on its slo
 sentinel              kill -9 of a master to +switch-master of its sentinels
 reshard               slots at once and key by key, beside Valkey and Redis: keys a second, pauses
 world                 virtual time of idle clusters, natively and in the page
+site                  time until start and answer pages show text and picture, at 10 Mbit/s
+                      with a four times slower processor
                       (without any of these words: speed and memory)
 
---rounds N            rounds of speed, in each of which all are measured; of reshard and world (5)
+--rounds N            rounds of speed, in each of which all are measured; of reshard, world, site (5)
 --requests N          requests of one measurement at -P 1; four times as many at -P 16 (200000)
 --keys N,N            numbers of different keys of speed (100000,1000000)
 --size N              bytes of a value of speed (3, as redis-benchmark has it)
@@ -66,6 +69,7 @@ struct Options {
     sentinel: bool,
     reshard: bool,
     world: bool,
+    site: bool,
     rounds: usize,
     requests: u64,
     keys: Vec<u64>,
@@ -121,6 +125,7 @@ fn options() -> Result<Option<Options>> {
         sentinel: false,
         reshard: false,
         world: false,
+        site: false,
         rounds: 5,
         requests: 200_000,
         keys: vec![100_000, 1_000_000],
@@ -151,13 +156,20 @@ fn options() -> Result<Option<Options>> {
                 "sentinel" => options.sentinel = true,
                 "reshard" => options.reshard = true,
                 "world" => options.world = true,
+                "site" => options.site = true,
                 other => bail!("unknown word: {other}"),
             },
             other => return Err(other.unexpected().into()),
         }
     }
     let kills = options.failover || options.sentinel;
-    if !(options.speed || options.memory || kills || options.reshard || options.world) {
+    if !(options.speed
+        || options.memory
+        || kills
+        || options.reshard
+        || options.world
+        || options.site)
+    {
         (options.speed, options.memory) = (true, true);
     }
     Ok(Some(options))
@@ -176,12 +188,18 @@ fn positive<T: TryFrom<u64>>(word: &OsString) -> Result<T> {
 }
 
 fn run(options: &Options) -> Result<()> {
+    if let Some(program) = options.program.clone() {
+        paths::use_program(program);
+    }
     let kills = options.failover || options.sentinel;
     if options.speed || options.memory || kills || options.reshard {
         beside_redis(options)?;
     }
     if options.world {
         world::run(options.rounds)?;
+    }
+    if options.site {
+        site::run(options.rounds)?;
     }
     Ok(())
 }
@@ -193,9 +211,8 @@ fn beside_redis(options: &Options) -> Result<()> {
     if !std::path::Path::new("/proc/self/stat").exists() {
         bail!("CPU time and memory of a server are read from /proc, which this system lacks");
     }
-    match options.program.clone() {
-        Some(program) => paths::use_program(program),
-        None => eprintln!("building slotscope as `cargo install` does (slow only the first time)"),
+    if options.program.is_none() {
+        eprintln!("building slotscope as `cargo install` does (slow only the first time)");
     }
     let program = paths::slotscope();
     println!("{}", first_line(program.as_os_str(), "--version")?);
