@@ -10,7 +10,7 @@ figure-cut-from = cut off from { $ports }
 figure-cut-off = { $state }, cut off
 figure-migrating = migrating { $slot }
 figure-disk-full = disk full
-figure-cluster-down = state: fail
+figure-cluster-down = cluster down
 figure-no-key = no { $name }
 figure-no-slots = no slots
 figure-slots = { $n ->
@@ -24,7 +24,9 @@ figure-keys = { $n ->
 figure-epoch = epoch { $n }
 figure-offset = offset { $n }
 figure-knows-none = alone
-figure-knows = knows { $ports }
+figure-knows =
+    knows
+    { $ports }
 figure-knows-many = knows { $n } others
 figure-app = App
 figure-app-number = App { $n }

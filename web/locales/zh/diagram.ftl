@@ -10,7 +10,7 @@ figure-cut-from = 与 { $ports } 不通
 figure-cut-off = { $state }（已隔离）
 figure-migrating = 迁出 { $slot }
 figure-disk-full = 磁盘已满
-figure-cluster-down = 状态 fail
+figure-cluster-down = 集群不可用
 figure-no-key = 没有 { $name }
 figure-no-slots = 没有槽
 figure-slots = { $n } 个槽
@@ -18,7 +18,9 @@ figure-keys = { $n } 个键
 figure-epoch = 纪元 { $n }
 figure-offset = 偏移量 { $n }
 figure-knows-none = 只认识自己
-figure-knows = 认识 { $ports }
+figure-knows =
+    认识
+    { $ports }
 figure-knows-many = 认识 { $n } 个
 figure-app = 应用
 figure-app-number = 应用 { $n }

@@ -136,6 +136,8 @@ impl Article<'_> {
                 html! { <pre class="answer-command">{ for lines.iter().map(|line| html! { <code>{ line }{ "\n" }</code> }) }</pre> }
             }
             Block::Transcript(run) => transcript::simulated(&answer.runs[*run], messages),
+            // It is already shown in place of the figure.
+            Block::Real(0) if answer.runs.is_empty() => Html::default(),
             Block::Real(real) => transcript::real(&answer.real[*real], messages),
             Block::Chart(values) => chart::view(values, messages),
             Block::Mistake { claim, refutation, run } => html! {

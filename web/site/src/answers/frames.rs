@@ -16,7 +16,7 @@ use slotscope_web::{
 };
 use yew::prelude::*;
 
-use super::{seconds, wrap::Font};
+use super::{seconds, transcript, wrap::Font};
 
 /// The width of all frames together on a desktop.
 const FIGURE_WIDTH: i32 = 752;
@@ -26,7 +26,6 @@ const CAPTION_FONT: Font = Font::Sans(15);
 const CAPTION_LINE: i32 = 19;
 /// The space beside the caption that is kept for the time.
 const TIME_WIDTH: i32 = 46;
-const LABEL_FONT: Font = Font::Sans(12);
 const LABEL_LINE: i32 = 15;
 const FOOTER_FONT: Font = Font::Mono(12);
 const FOOTER_LINE: i32 = 17;
@@ -104,7 +103,7 @@ impl<'a> Frames<'a> {
 
     fn cluster_top(&self) -> i32 {
         let lines = self.frames.iter().map(|frame| self.caption_lines(frame).len()).max();
-        count(lines.unwrap_or(0)) * CAPTION_LINE + 20
+        count(lines.unwrap_or(0)) * CAPTION_LINE + 24
     }
 
     fn footer_top(&self) -> i32 {
@@ -119,11 +118,13 @@ impl<'a> Frames<'a> {
         let layout = self.layout(frame);
         let label = |server: &Server| {
             let lines = self.label_lines(frame, server, &layout);
-            let Some(width) = lines.iter().map(|(_, line)| LABEL_FONT.width(line)).max() else {
+            let Some(width) =
+                lines.iter().map(|(_, line)| Font::Sans(label_size(&layout)).width(line)).max()
+            else {
                 return Html::default();
             };
             html! {
-                <g class="diagram-centred">
+                <g class="diagram-centred" font-size={label_size(&layout).to_string()}>
                     { rect("diagram-backdrop", (-width / 2 - 3, 2), (width + 6, count(lines.len()) * LABEL_LINE + 3), 0) }
                     { for (1..).zip(lines).map(|(n, (class, line))| text(class, (0, n * LABEL_LINE + 1), line)) }
                 </g>
@@ -153,7 +154,11 @@ impl<'a> Frames<'a> {
     }
 
     fn label_lines(&self, frame: &Frame, server: &Server, layout: &Layout) -> Vec<Line> {
-        wrap_each(labels(frame, server, self.messages), LABEL_FONT, layout.column_width - 4)
+        wrap_each(
+            labels(frame, server, self.messages),
+            Font::Sans(label_size(layout)),
+            layout.column_width - 4,
+        )
     }
 
     fn footer_lines(&self, frame: &Frame) -> Vec<Line> {
@@ -180,6 +185,11 @@ impl<'a> Frames<'a> {
         parts.extend(footer_texts(frame, messages).into_iter().map(|(_, line)| line));
         parts.join(". ")
     }
+}
+
+/// The smaller size keeps a range of slots on one line below each of three servers.
+fn label_size(layout: &Layout) -> i32 {
+    if layout.column_width < 90 { 11 } else { 12 }
 }
 
 fn wrap_each(texts: Vec<Line>, font: Font, width: i32) -> Vec<Line> {
@@ -230,7 +240,7 @@ fn label(label: &Label, messages: &Messages) -> Line {
         Label::Offset(n) => (present, t!(messages, "figure-offset", n = *n)),
         Label::Known(ports) => match ports.len() {
             0 => (absent, t!(messages, "figure-knows-none")),
-            1 | 2 => {
+            1..=3 => {
                 (present, t!(messages, "figure-knows", ports = join_ports(ports.iter().copied())))
             }
             n => (present, t!(messages, "figure-knows-many", n = n)),
@@ -259,8 +269,11 @@ fn footer_texts(frame: &Frame, messages: &Messages) -> Vec<Line> {
     }
     match &frame.last {
         Some(Entry::Exchange(exchange)) => {
-            let class =
-                if exchange.is_error() { "diagram-error diagram-bold" } else { "diagram-bold" };
+            let class = if transcript::is_failure(&exchange.reply) {
+                "diagram-error diagram-bold"
+            } else {
+                "diagram-bold"
+            };
             texts.push(("diagram-muted", format!("{}> {}", exchange.port, exchange.command)));
             texts.push((class, exchange.reply.trim_start_matches("(error) ").into()));
         }

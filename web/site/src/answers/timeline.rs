@@ -46,7 +46,8 @@ pub(super) fn view(run: &AnswerRun, messages: &Messages) -> Result<Html> {
         return Ok(Html::default());
     }
     let step = TICK_STEPS_MS.into_iter().find(|step| length / step < 6).unwrap_or(length / 4);
-    let ticks = (start.div_ceil(step)..=(start + length) / step).map(|n| {
+    // A label at the very end would stick out of the figure.
+    let ticks = (start.div_ceil(step)..=(start + length * 97 / 100) / step).map(|n| {
         let permille = (n * step - start) * 1000 / length;
         html! { <span style={format!("left:{}.{}%", permille / 10, permille % 10)}>{ seconds(messages, n * step) }</span> }
     });

@@ -6,6 +6,11 @@ use yew::prelude::*;
 
 use super::seconds;
 
+/// Whether this output of `redis-cli` reports a failure.
+pub(super) fn is_failure(output: &str) -> bool {
+    ["(error)", "[ERR]", "Could not connect"].iter().any(|start| output.starts_with(start))
+}
+
 pub(super) fn simulated(run: &AnswerRun, messages: &Messages) -> Html {
     let entry = |entry: &Entry| {
         let time = html! { <small>{ seconds(messages, entry.at().as_millis()) }</small> };
@@ -13,7 +18,7 @@ pub(super) fn simulated(run: &AnswerRun, messages: &Messages) -> Html {
             Entry::Exchange(exchange) => html! {
                 <>
                     <div><span><b>{ format!("{}> ", exchange.port) }</b>{ &exchange.command }</span>{ time }</div>
-                    <samp class={exchange.is_error().then_some("answer-rejected")}>
+                    <samp class={is_failure(&exchange.reply).then_some("answer-rejected")}>
                         { &exchange.reply }if exchange.is_shortened { { " …" } }
                     </samp>
                 </>
@@ -31,8 +36,7 @@ pub(super) fn simulated(run: &AnswerRun, messages: &Messages) -> Html {
 
 pub(super) fn real(transcript: &RealTranscript, messages: &Messages) -> Html {
     let output = |line: &String| {
-        let is_error = line.starts_with("(error)") || line.starts_with("[ERR]");
-        html! { <samp class={is_error.then_some("answer-rejected")}>{ line }</samp> }
+        html! { <samp class={is_failure(line).then_some("answer-rejected")}>{ line }</samp> }
     };
     html! {
         <div class="site-terminal answer-transcript">

@@ -75,8 +75,8 @@ impl Layout {
         ends.sort_by_key(|cell| (cell.row, cell.column));
         let ([first, second], [from, to]) = (ends, ends.map(|cell| self.centre_of(cell)));
         let (middle, border) = (i32::midpoint(from.0, to.0), self.top(second.row));
-        // A partition is drawn on the border itself.
-        let y = border + 4;
+        // A partition is drawn on the border itself, and failure flags are just below it.
+        let y = border - 3;
         Some(match second.row - first.row {
             0 if first.column + first.span == second.column => (vec![from, to], (middle, to.1)),
             1 if first.has_column(second.column) && first.span <= 2 => {
@@ -93,7 +93,7 @@ impl Layout {
                 )
             }
             _ => {
-                let (x, below) = (self.left - MARGIN / 2, self.top(first.row + 1) + 4);
+                let (x, below) = (self.left - MARGIN / 2, self.top(first.row + 1) - 3);
                 let corners = vec![from, (from.0, below), (x, below), (x, y), (to.0, y), to];
                 (corners, (to.0 - self.radius / 2, y))
             }
@@ -110,13 +110,19 @@ impl Layout {
             side_of(cell.map(|cell| cell.port))
         };
         let corner = |column, row| (self.left + column * self.column_width, self.top(row));
+        // A side in the middle of a row gets a closed outline, or the row would seem to have three.
+        let is_enclosed =
+            |row| side(0, row) == side_of(None) && side(self.columns - 1, row) == side_of(None);
         let mut borders = Vec::new();
-        for row in 0..self.rows() {
+        for row in 0..=self.rows() {
             for column in 0..self.columns {
                 if column > 0 && side(column - 1, row) != side(column, row) {
                     borders.push([corner(column, row), corner(column, row + 1)]);
                 }
-                if row > 0 && side(column, row - 1) != side(column, row) {
+                if (row > 0 || is_enclosed(0))
+                    && (row < self.rows() || is_enclosed(row - 1))
+                    && side(column, row - 1) != side(column, row)
+                {
                     borders.push([corner(column, row), corner(column + 1, row)]);
                 }
             }
@@ -283,9 +289,10 @@ mod tests {
     }
 
     #[test]
-    fn a_partition_goes_around_a_master_in_the_corner() {
+    fn a_partition_goes_around_an_isolated_master() {
         let layout = Layout::new(&[&cluster(6, 3, 0)], 240);
         let borders = layout.borders(|port| Some(usize::from(port == Some(2))));
         assert_eq!(borders, [[(158, 0), (158, 76)], [(158, 76), (234, 76)]]);
+        assert_eq!(layout.borders(|port| Some(usize::from(port == Some(1)))).len(), 4);
     }
 }
