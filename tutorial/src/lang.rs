@@ -68,6 +68,12 @@ impl Lang {
         ROWS[self as usize].tag
     }
 
+    /// The value of `hreflang`. Simplified Chinese is offered to its readers in every region.
+    #[must_use]
+    pub fn hreflang(self) -> &'static str {
+        if self == Self::Zh { "zh-Hans" } else { self.tag() }
+    }
+
     /// The native name.
     #[must_use]
     pub const fn name(self) -> &'static str {

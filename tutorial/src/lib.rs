@@ -4,8 +4,10 @@
 //! This crate is part of the `slotscope` program and has no stable API. Programs of your own use `slotscope-core`.
 
 pub mod action;
+pub mod answer;
 pub mod base64;
 pub mod class;
+pub mod course;
 pub mod diagnose;
 pub mod drill;
 pub mod glossary;
@@ -14,6 +16,7 @@ mod lang;
 pub mod lesson;
 pub mod predicate;
 pub mod repairs;
+pub mod snapshot;
 mod text;
 pub mod versions;
 mod world_rows;

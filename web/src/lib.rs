@@ -1,7 +1,7 @@
 //! The page: a picture of what each node of a cluster believes, and why.
 //!
-//! Elm-shaped. `model`, `source`, `scene`, `worker` and `i18n` are pure and tested on the host; only
-//! `platform`, `paint` and `view` need a browser and are compiled for wasm alone. No protocol
+//! Elm-shaped. `model`, `source`, `scene`, `worker` and `i18n` are pure and tested on the host.
+//! `platform` and `paint` need a browser. `view` also renders pages at build time. No protocol
 //! rule lives here: the page shows what the core decided.
 //!
 //! This crate is part of the `slotscope` program and has no stable API.
@@ -13,12 +13,10 @@ pub mod scene;
 pub mod source;
 pub mod worker;
 
-#[cfg(target_arch = "wasm32")]
 mod paint;
-#[cfg(target_arch = "wasm32")]
+#[cfg_attr(not(target_arch = "wasm32"), allow(dead_code, reason = "the class pages use the rest"))]
 mod platform;
-#[cfg(target_arch = "wasm32")]
-mod view;
+pub mod view;
 
 /// Mounts the main page, or one of the class pages.
 #[cfg(target_arch = "wasm32")]

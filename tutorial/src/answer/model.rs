@@ -285,14 +285,6 @@ pub struct Exchange {
     pub is_shortened: bool,
 }
 
-impl Exchange {
-    /// Whether the reply is an error.
-    #[must_use]
-    pub fn is_error(&self) -> bool {
-        self.reply.starts_with("(error)")
-    }
-}
-
 /// An item of a transcript.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Entry {

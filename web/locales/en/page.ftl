@@ -1,7 +1,6 @@
 # Words of the page, English. What another language lacks is said as it stands here.
 # Commands, flags, error strings and log lines are never translated.
 
-title = Slotscope: see a Redis Cluster think
 screens = Screens
 learn = Course
 lab = Lab
@@ -265,7 +264,6 @@ all-tools = Show all tools
 n-seconds = { $n } s
 
 ## Map
-map-title = How a Redis Cluster works, in short lessons
 map-begin = Start with lesson 1
 map-go-on = Continue with lesson { $n }
 map-again = Repeat lesson { $n }
@@ -274,7 +272,6 @@ drills = On call
 drills-failed = The drill could not go on. Your earlier steps are kept. ({ $error })
 drills-retry = Try again
 notice-text-copied = The text is in the clipboard.
-map-more = After that: ready-made situations to explore, and the lab for your own questions.
 luggage = Your progress in lessons and drills is saved in this browser only. Take it to another one:
 luggage-link = Copy a link
 luggage-file = Save a file
@@ -284,15 +281,7 @@ luggage-saved = Saved as a file. In the other browser, choose “Open a file” 
 luggage-added = Progress added. Everything that you had achieved in this browser is still here.
 luggage-damaged = This link or file is incomplete, or holds no progress that this version can read. Nothing was changed. Copy or save it again.
 luggage-empty = There is no progress in this browser yet.
-part-1 = Who owns which key
-part-2 = When data moves
-part-3 = Who decides
-part-4 = Running a cluster
-part-5 = Compared with Sentinel
 minutes = { $n } minutes
-status-begun = screen { $n } of { $of }
-status-passed = ✓ done
-status-helped = ✓ done, with a hint
 
 ## Programs on the stage
 leader = leader
@@ -373,8 +362,7 @@ run-records = records
 run-actions = actions
 run-nodes = nodes
 run-latency = one-way latency
-run-excerpt = Copy embed code
-in-full = Open in Slotscope
+in-full = Open the full Slotscope page
 run-again = Restart this run
 files = Save as a file
 files-picture = Picture of the cluster
@@ -857,9 +845,6 @@ notice-unclear = One of the values does not fit. Choose two different servers, a
 run-open = Open a saved run
 key-zoom = zoom in, zoom out; lanes
 situations = Situations
-situations-title = Ready-made situations, each at the moment that matters.
-situations-no = A server says no, or not yet. Why, and what would change it?
-situations-versions = Is that so in my version? The same story in two versions, side by side.
 versions = Versions
 versions-menu = Versions, and my servers
 versions-all = What differs between real servers
@@ -871,8 +856,8 @@ like = Behaves like
 like-sign = Behaves like { $version }
 like-beside = Side by side with
 like-about = The run is played again from its beginning, with everything you did. The versions differ here in forgetting, votes, failovers, shutdown and the words of the log.
-like-own = Close to Redis 7.0
-like-own-about = Older links, and most lessons and situations, play by Slotscope's own rules, “Close to Redis 7.0”. These are the rules of Redis 7.0 with a few exceptions: for example, a server that has just handed over can take over again without waiting.
+like-own = Similar to Redis 7.0
+like-own-about = Older links, and most lessons and situations, play by Slotscope's own rules, “Similar to Redis 7.0”. These are the rules of Redis 7.0 with a few exceptions: for example, a server that has just handed over can take over again without waiting.
 plays-like = On this stage: { $rules }.
 twins = One cluster, two versions. Whatever you do is done to both.
 watch-for = Watch{" "}
@@ -952,7 +937,6 @@ compare-since = Both are the same until { $seconds } s.
 compare-rule = With the rule: { $what }.
 compare-no-rule = Without it: { $what }.
 future-rules = with all rules
-situations-rules = What is each rule for? Compare the same run with and without it.
 rule-no-vote-rights = Only masters with slots vote
 rule-no-vote-epoch = No vote for an epoch that is over
 rule-no-last-vote-epoch = A master remembers its vote

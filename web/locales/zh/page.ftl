@@ -1,7 +1,6 @@
 # 页面文字，简体中文。键与 en/page.ftl 一致，由测试保证。
 # 命令、标志、错误文本与日志行一律不翻译。
 
-title = Slotscope：弄坏一个 Redis 集群，看懂故障转移
 screens = 页面
 learn = 课程
 lab = 实验台
@@ -251,7 +250,6 @@ all-tools = 显示全部工具
 n-seconds = { $n } 秒
 
 ## Map
-map-title = Redis 集群怎样工作：一课讲一件事
 map-begin = 从第 1 课开始
 map-go-on = 继续第 { $n } 课
 map-again = 再看第 { $n } 课
@@ -260,7 +258,6 @@ drills = 值班演练
 drills-failed = 演练没能继续，之前的步骤还在。原因：{ $error }
 drills-retry = 再试一次
 notice-text-copied = 文本已复制到剪贴板。
-map-more = 学完以后，可以去「场景」里看现成的例子，自己的问题拿到「实验台」试。
 luggage = 课程和演练的进度只保存在这个浏览器里。带到另一个浏览器：
 luggage-link = 复制链接
 luggage-file = 存成文件
@@ -270,15 +267,7 @@ luggage-saved = 已存成文件。在另一个浏览器里，点本页底部的�
 luggage-added = 进度已合并，这个浏览器里原有的成绩都还在。
 luggage-damaged = 链接或文件不完整，或者里面没有这个版本能读的进度。什么都没有改动，请重新复制或保存。
 luggage-empty = 这个浏览器里还没有进度。
-part-1 = 槽的分布
-part-2 = 槽的迁移
-part-3 = 故障转移
-part-4 = 日常运维
-part-5 = 哨兵模式
 minutes = { $n } 分钟
-status-begun = 第 { $n } 屏，共 { $of } 屏
-status-passed = ✓ 学完了
-status-helped = ✓ 学完了，用过提示
 
 ## Programs on the stage
 leader = 领头哨兵
@@ -355,8 +344,7 @@ run-records = 记录
 run-actions = 操作
 run-nodes = 节点
 run-latency = 单程延迟
-run-excerpt = 复制到文章里
-in-full = 在 Slotscope 里打开
+in-full = 打开完整的 Slotscope 页面
 run-again = 重新开始
 files = 存成文件
 files-picture = 集群的画面
@@ -812,9 +800,6 @@ notice-unclear = 有一处填得不对：两台服务器要不同，数字要在
 run-open = 打开保存的运行
 key-zoom = 放大、缩小；每台服务器一行
 situations = 场景
-situations-title = 现成的场景，直接从关键时刻开始。
-situations-no = 节点为什么拒绝？怎样才会答应？
-situations-versions = 我的版本也这样吗？同一个场景，两个版本并排看。
 versions = 版本
 versions-menu = 版本和我的服务器
 versions-all = 真实服务器之间有哪些不同
@@ -907,7 +892,6 @@ compare-since = 从第 { $seconds } 秒起两边不同。
 compare-rule = 有规则时，{ $what }。
 compare-no-rule = 去掉以后，{ $what }。
 future-rules = 保留全部规则
-situations-rules = 每条规则有什么用？同一个场景，带着规则跑一遍，去掉规则再跑一遍。
 rule-no-vote-rights = 有槽的主节点才能投票
 rule-no-vote-epoch = 请求的纪元太旧，就不投票
 rule-no-last-vote-epoch = 主节点记得自己投过的票

@@ -1,4 +1,4 @@
-//! The translated messages of the main page, from `web/locales/<language>/page.ftl`.
+//! The translated messages of the main page, from `web/locales/<language>/*.ftl`.
 //!
 //! The bundler fills in missing translations with English. An id that English lacks too is displayed as `⟨id⟩`, and
 //! fails a test.
@@ -13,11 +13,13 @@ pub mod reason;
 
 pub use slotscope_tutorial::{Lang, Script};
 
-/// Reads a language's source file, for tests. In a browser, the page fetches the bundled file.
+/// Reads a language's source files. In a browser, the page fetches the bundled file.
 #[cfg(not(target_arch = "wasm32"))]
 fn read_ftl(lang: Lang) -> String {
-    let path = format!("{}/locales/{}/page.ftl", env!("CARGO_MANIFEST_DIR"), lang.id());
-    std::fs::read_to_string(path).unwrap_or_default()
+    let folder = format!("{}/locales/{}", env!("CARGO_MANIFEST_DIR"), lang.id());
+    let paths = std::fs::read_dir(folder).into_iter().flatten().flatten().map(|entry| entry.path());
+    let files = paths.filter(|path| path.extension().is_some_and(|it| it == "ftl"));
+    files.flat_map(std::fs::read_to_string).map(|text| text + "\n").collect()
 }
 
 /// A value in a message.

@@ -58,7 +58,8 @@ fn variables(lang: Lang, key: &str) -> BTreeSet<String> {
 /// Every key that the sources name exists, and every message is named somewhere.
 #[test]
 fn sources_and_message_files_agree() {
-    let sources = read_sources(&Path::new(env!("CARGO_MANIFEST_DIR")).join("src"));
+    let web = Path::new(env!("CARGO_MANIFEST_DIR"));
+    let sources = read_sources(&web.join("src")) + &read_sources(&web.join("site/src"));
     let keys = keys(Lang::En);
     let pieces: Vec<&str> = sources.split("t!(").collect();
     for pair in pieces.windows(2) {
@@ -79,7 +80,8 @@ fn sources_and_message_files_agree() {
         "guard-",
         "fact-",
         "change-",
-        "part-",
+        "course-part-",
+        "situations-by-",
         "form-",
         "choice-",
         "group-",
@@ -91,6 +93,7 @@ fn sources_and_message_files_agree() {
         "purpose-",
         "sign-",
         "live-",
+        "overview-",
     ];
     for key in &keys {
         let is_used = sources.contains(&format!("\"{key}\""));

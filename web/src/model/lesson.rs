@@ -301,7 +301,7 @@ impl Page {
         }
         self.load_stop();
         match &self.route {
-            Route::Lesson { at: Some(at), .. } => self.follow_teacher(&at.clone()),
+            Route::Lesson { at: Some(at), .. } => self.open_position(&at.clone()),
             _ => Vec::new(),
         }
     }
@@ -504,7 +504,7 @@ impl Page {
         let route = match to {
             LinkTarget::Lesson(id) => Route::Lesson { id, at: None },
             LinkTarget::Map => Route::Map,
-            LinkTarget::Situation(id) => Route::Situations { id: Some(id) },
+            LinkTarget::Situation(id) => Route::Situations { id: Some(id), filter: None },
             LinkTarget::Lab(scene) => {
                 let scene = scene.as_ref().zip(self.lesson.player.as_ref());
                 match scene.map(|(name, player)| player.open_scene(name)) {
@@ -551,7 +551,8 @@ impl Page {
     pub(super) fn store_progress(&self) -> Vec<Cmd> {
         let Some(player) = &self.lesson.player else { return Vec::new() };
         let id = &player.lesson().id;
-        if id == START_STORY_ID {
+        // An article that embeds a screen must not move the reader's place in the course.
+        if id == START_STORY_ID || self.settings.embedded {
             return Vec::new();
         }
         vec![Cmd::Store(format!("lesson-{id}"), self.lesson.progress().encode())]

@@ -11,6 +11,7 @@ mod clicker;
 mod console;
 mod counterfactual;
 mod drills;
+mod figure;
 mod files;
 mod forecast;
 mod iframe;
@@ -24,6 +25,7 @@ mod log_explainer;
 mod main_button;
 mod msg;
 mod playback;
+mod position;
 mod progress;
 mod progress_transfer;
 mod quick_actions;
@@ -34,6 +36,7 @@ mod settings;
 mod share;
 mod transition;
 mod update;
+mod url;
 mod user_actions;
 mod versions;
 
@@ -67,8 +70,9 @@ pub use quick_actions::{QuickAction, Side, Tool, expand_node_ref, manager_line};
 pub use route::{Query, Route};
 pub use run::{ComparedRun, Judgement, Run};
 pub use settings::{Settings, Theme};
-pub use share::ShareScope;
+pub use share::{ShareContent, ShareScope};
 pub use transition::Transition;
+pub use url::{EMBED_PATH, Links, fragment_to_url, url_to_fragment};
 pub use versions::{READER_VERSION_KEY, VERSIONS, VersionMsg, parse_reader_version};
 
 use slotscope_core::{
@@ -228,6 +232,8 @@ pub struct Page {
     pub pasted_nodes: String,
     /// The open dialog.
     pub overlay: Option<Overlay>,
+    /// What the share menu offered when it was last opened.
+    pub share: ShareContent,
     /// The current notification.
     pub notice: Option<Notice>,
     /// The lesson, or the start story.
@@ -268,6 +274,7 @@ impl Page {
             group: ActionGroup::default(),
             pasted_nodes: String::new(),
             overlay: None,
+            share: ShareContent::default(),
             notice: None,
             lesson: LessonState::default(),
             course_map: Vec::new(),

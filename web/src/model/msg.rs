@@ -2,7 +2,7 @@
 
 use slotscope_core::{explain::Why, sim::HostIdx, time::Instant};
 use slotscope_tutorial::{
-    CourseEntry, Lesson, LineRequest, Press, Situation, versions::LocalizedFact,
+    CourseEntry, Lesson, LineRequest, Press, Situation, answer::AnswerRun, versions::LocalizedFact,
 };
 
 use super::{
@@ -77,8 +77,10 @@ pub enum Msg {
     ShareConfirmed(ShareScope),
     /// Open the embedded run in a full page.
     OpenFullPage,
-    /// Copy the HTML that embeds this run in an article.
-    CopyEmbedCode,
+    /// Play the run of an answer's figure.
+    PlayFigure(Box<AnswerRun>),
+    /// The filter of the situations has changed.
+    FilterSituations(Option<String>),
     /// A request from the class page that embeds this page.
     FrameRequest(FrameRequest),
     /// Show a notification.
@@ -269,9 +271,7 @@ pub enum Cmd {
     Copy(String),
     /// Copy the shell commands of a lesson, below a warning.
     CopyCommands(String),
-    /// Copy the HTML that embeds the page with this query and fragment.
-    CopyEmbedCode(String),
-    /// Open the page with this query and fragment in a new window.
+    /// Open this path of the site in a new window.
     OpenWindow(String),
     /// Send an event to the class page that embeds this page.
     PostToParent(FrameEvent),
@@ -280,6 +280,13 @@ pub enum Cmd {
         /// Two digits.
         id: String,
         /// Its language.
+        lang: Lang,
+    },
+    /// Fetch the run of an answer's figure.
+    FetchFigure {
+        /// The id of the run.
+        id: String,
+        /// The language of its captions.
         lang: Lang,
     },
     /// Fetch the list of lessons.

@@ -108,6 +108,8 @@ pub struct Playback {
     pub remainder_us: f64,
     /// The time at which playback pauses.
     pub until: Option<Instant>,
+    /// The screen time for which the clock still stands, so that a caption can be read.
+    pub wait_ms: f64,
     /// How many seconds the timeline shows; 0 for the whole run.
     pub zoom_s: u64,
 }

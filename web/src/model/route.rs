@@ -1,7 +1,6 @@
 //! The screens of the page, and their URL fragments.
 //!
-//! This is the only file of the model that a new screen has to change: see "Adding a screen" in
-//! `docs/architecture.md`.
+//! `url` maps them to the pages of the site. See "Adding a screen" in `docs/architecture.md`.
 
 use super::{
     Cmd, LessonState, Notice, Page, Playback, ProgressTransfer, START_STORY_ID, Tool,
@@ -24,8 +23,15 @@ pub enum Route {
     Map,
     /// The list of situations, or one of them.
     Situations {
-        /// The name of its file.
+        /// The name of its file, with or without the number.
         id: Option<String>,
+        /// The filter of the list.
+        filter: Option<String>,
+    },
+    /// The run of an answer's figure. It becomes the Lab once it is loaded.
+    Figure {
+        /// The id of the run.
+        id: String,
     },
     /// The log of a server, explained.
     Explain,
@@ -113,12 +119,17 @@ const LESSON: RouteInfo = RouteInfo {
 const SITUATIONS: RouteInfo = RouteInfo {
     id: "situations",
     path: "situations",
-    param: "",
-    parse: |id, _| {
-        let fits = |c: char| c.is_ascii_alphanumeric() || c == '-';
-        Some(Route::Situations { id: id.filter(|id| id.chars().all(fits)).map(Into::into) })
-    },
+    param: "filter",
+    parse: |id, filter| Some(Route::Situations { id: id.and_then(file_name), filter }),
     load: |_, lang| Some(Cmd::FetchSituations(lang)),
+    stage: Stage::None,
+};
+const FIGURE: RouteInfo = RouteInfo {
+    id: "figure",
+    path: "figure",
+    param: "",
+    parse: |id, _| Some(Route::Figure { id: file_name(id?)? }),
+    load: |id, lang| Some(Cmd::FetchFigure { id: id?.into(), lang }),
     stage: Stage::None,
 };
 const LAB: RouteInfo = RouteInfo {
@@ -164,7 +175,12 @@ const DRILLS: RouteInfo = RouteInfo {
 
 /// Every kind of screen.
 const ROUTES: &[&RouteInfo] =
-    &[&START, &MAP, &LESSON, &SITUATIONS, &LAB, &EXPLAIN, &REPAIRS, &ATTACH, &DRILLS];
+    &[&START, &MAP, &LESSON, &SITUATIONS, &FIGURE, &LAB, &EXPLAIN, &REPAIRS, &ATTACH, &DRILLS];
+
+/// Accepts a name from a URL only if it cannot lead to another folder.
+fn file_name(name: &str) -> Option<String> {
+    name.chars().all(|c| c.is_ascii_alphanumeric() || c == '-').then(|| name.into())
+}
 
 impl Route {
     /// Parses a fragment. An unknown one leads to the start.
@@ -189,11 +205,18 @@ impl Route {
         fragment
     }
 
-    /// The command that loads the screen's data in this language.
+    /// The commands that load the screen's data in this language.
     #[must_use]
-    pub fn load(&self, lang: Lang) -> Option<Cmd> {
+    pub fn load(&self, lang: Lang) -> Vec<Cmd> {
         let (info, name, _) = self.parts();
-        (info.load)(name.map(String::as_str), lang)
+        let mut cmds = Vec::from_iter((info.load)(name.map(String::as_str), lang));
+        // These screens offer the next lesson, and the course map counts the situations.
+        if matches!(self, Self::Start | Self::Situations { .. }) {
+            cmds.push(Cmd::FetchMap(lang));
+        } else if *self == Self::Map {
+            cmds.push(Cmd::FetchSituations(lang));
+        }
+        cmds
     }
 
     /// Whether the stage shows every layer, rather than those that a lesson has introduced.
@@ -226,7 +249,8 @@ impl Route {
             Self::Start => (&START, None, None),
             Self::Map => (&MAP, None, None),
             Self::Lesson { id, at } => (&LESSON, Some(id), at.as_ref()),
-            Self::Situations { id } => (&SITUATIONS, id.as_ref(), None),
+            Self::Situations { id, filter } => (&SITUATIONS, id.as_ref(), filter.as_ref()),
+            Self::Figure { id } => (&FIGURE, Some(id), None),
             Self::Lab { run } => (&LAB, None, run.as_ref()),
             Self::Explain => (&EXPLAIN, None, None),
             Self::Repairs { id } => (&REPAIRS, id.as_ref(), None),
@@ -242,8 +266,8 @@ impl Page {
             return self.import_progress(encoded);
         }
         self.navigate(match Route::from_fragment(fragment) {
-            // An embedded page skips the start story.
-            Route::Start if self.settings.embedded => Route::Lab { run: None },
+            // An embedded page skips the start story, and never shows a live cluster.
+            Route::Start | Route::Attach if self.settings.embedded => Route::Lab { run: None },
             route => route,
         })
     }
@@ -262,7 +286,7 @@ impl Page {
         self.drills.on_navigate(&route);
         self.lesson.terminal.reset_shell();
         self.route = route.clone();
-        let mut cmds = Vec::from_iter(route.load(self.settings.lang));
+        let mut cmds = route.load(self.settings.lang);
         match route {
             Route::Start => {
                 // The start story restarts on every visit.
@@ -271,7 +295,9 @@ impl Page {
             }
             Route::Map | Route::Situations { .. } => {}
             // Nobody sees the stage, and a long log is not drawn ten times a second.
-            Route::Explain | Route::Repairs { .. } => self.playback.playing = false,
+            Route::Explain | Route::Repairs { .. } | Route::Figure { .. } => {
+                self.playback.playing = false;
+            }
             Route::Drills { .. } => (self.playback.playing, self.lesson.transition) = (false, None),
             Route::Attach => {
                 self.playback.playing = false;
@@ -292,7 +318,7 @@ impl Page {
             Route::Lesson { id, at } => {
                 if self.lesson.player.as_ref().is_some_and(|player| player.lesson().id == id) {
                     self.load_stop();
-                    return at.map_or_else(Vec::new, |at| self.follow_teacher(&at));
+                    return at.map_or_else(Vec::new, |at| self.open_position(&at));
                 }
                 self.lesson = LessonState::default();
                 self.playback.playing = false;
@@ -344,8 +370,11 @@ mod tests {
             ("#/attach", Route::Attach),
             ("#/drills", Route::Drills { id: None, run: None }),
             ("#/drills/08?run=1A", Route::Drills { id: Some("08".into()), run: Some("1A".into()) }),
-            ("#/situations", Route::Situations { id: None }),
-            ("#/situations/03-dead", Route::Situations { id: Some("03-dead".into()) }),
+            ("#/situations", Route::Situations { id: None, filter: None }),
+            (
+                "#/situations/03-dead",
+                Route::Situations { id: Some("03-dead".into()), filter: None },
+            ),
             ("#/learn/09", Route::Lesson { id: "09".into(), at: None }),
             ("#/learn/09?at=votes", Route::Lesson { id: "09".into(), at: Some("votes".into()) }),
         ];

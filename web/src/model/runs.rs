@@ -6,9 +6,11 @@ use slotscope_core::{
     sim::{Change, Counterfactual, Plan, Runs},
     time::Instant,
 };
-use slotscope_tutorial::Situation;
+use slotscope_tutorial::{Situation, lesson::SituationKind};
 
-use super::{Cmd, Notice, Page, Route, Run, Tab, VersionMsg, WhyQuestion, versions};
+use super::{
+    Cmd, Notice, Page, Route, Run, Tab, VersionMsg, WhyQuestion, url::without_number, versions,
+};
 use crate::source::{
     branches::Branches,
     link::{self, DecodedLink},
@@ -152,9 +154,18 @@ impl Page {
     /// Stores the loaded situations, and opens the one that the URL names.
     pub(super) fn on_situations_loaded(&mut self, all: Vec<Situation>) -> Vec<Cmd> {
         self.situations = all;
-        let Route::Situations { id: Some(id) } = &self.route else { return Vec::new() };
-        let at = self.situations.iter().position(|situation| situation.id == *id);
-        at.map_or_else(Vec::new, |at| self.open_situation(at))
+        let Route::Situations { id: Some(id), .. } = &self.route else { return Vec::new() };
+        let at = self
+            .situations
+            .iter()
+            .position(|situation| situation.id == *id || without_number(&situation.id) == id);
+        match at {
+            Some(at) if self.situations[at].kind == SituationKind::Rule => {
+                self.compare_without_rule(at)
+            }
+            Some(at) => self.open_situation(at),
+            None => Vec::new(),
+        }
     }
 
     /// Opens a situation at the moment that it describes.
@@ -234,14 +245,9 @@ mod tests {
         assert_eq!(page.route, Route::Lab { run: None });
         let cmds = page.update(Msg::OpenFullPage);
         let [Cmd::OpenWindow(part)] = cmds.as_slice() else { panic!("{cmds:?}") };
-        let (query, fragment) = part.split_once('#').unwrap();
-        assert_eq!(query, "?lang=en");
+        let fragment = crate::model::url_to_fragment(part).unwrap();
         let mut whole = self::page(false);
-        whole.update(Msg::UrlChanged(fragment.into()));
+        whole.update(Msg::UrlChanged(fragment));
         assert_eq!((whole.run.picture.digest, whole.notice), (page.run.picture.digest, None));
-        let copied = page.update(Msg::CopyEmbedCode).pop();
-        assert!(
-            matches!(copied, Some(Cmd::CopyEmbedCode(part)) if part.starts_with("?lang=en&embed=yes#/lab?run="))
-        );
     }
 }

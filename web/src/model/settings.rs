@@ -49,8 +49,10 @@ pub struct Settings {
     pub theme: Theme,
     /// Projector mode (large type and thick lines) was requested; see [`Settings::is_projected`].
     pub projector: bool,
-    /// The Lab is embedded in an article or a slide, and shows only the essentials.
+    /// The page is embedded in an article or a slide, and shows only the essentials.
     pub embedded: bool,
+    /// A class page controls this page.
+    pub in_class: bool,
     /// The reader asked for less motion.
     pub reduced_motion: bool,
     /// The window is that of a phone or a small tablet.

@@ -17,20 +17,33 @@ pub enum ShareScope {
     Run,
     /// All other runs of this page, too.
     All,
-    /// The run on the stage, to be embedded in an article.
-    Embed,
+}
+
+/// What the share menu offers.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct ShareContent {
+    /// The URL of the link. `None`: the browser's address.
+    pub link: Option<String>,
+    /// The URL for an iframe.
+    pub embed: Option<String>,
+    /// The stage as SVG.
+    pub picture: Option<String>,
+    /// The URLs contain the addresses of a pasted cluster.
+    pub reveals_addresses: bool,
 }
 
 impl Page {
-    /// The query and fragment that open this run in the reader's language.
-    pub(super) fn url_suffix(&mut self, extra_query: &str) -> String {
-        let run = Some(self.run.encode_link(ShareScope::Embed));
-        let fragment = Route::Lab { run }.fragment();
-        format!("?lang={}{extra_query}{fragment}", self.settings.lang.id())
+    /// The route that shows somebody else what is on the screen. The Lab pauses at the shared moment.
+    pub fn shared_route(&mut self) -> Route {
+        if !matches!(self.route, Route::Lab { .. }) {
+            return self.position();
+        }
+        self.playback.playing = false;
+        Route::Lab { run: Some(self.run.encode_link(ShareScope::Run)) }
     }
 
     /// Whether the link would reveal the addresses of a pasted cluster.
-    pub(super) fn reveals_addresses(&self, scope: ShareScope) -> bool {
+    pub(crate) fn reveals_addresses(&self, scope: ShareScope) -> bool {
         let is_pasted =
             |plan: &Plan| plan.nodes.iter().any(|node| matches!(node.runs, Runs::Known(_)));
         is_pasted(self.run.sim.world().plan())
@@ -52,10 +65,6 @@ impl Page {
 
     /// Copies a link without confirmation.
     pub(super) fn share_confirmed(&mut self, scope: ShareScope) -> Vec<Cmd> {
-        if scope == ShareScope::Embed {
-            self.notice = Some(Notice::LinesCopied);
-            return vec![Cmd::CloseNoticeLater, Cmd::CopyEmbedCode(self.url_suffix("&embed=yes"))];
-        }
         let text = self.run.encode_link(scope);
         // A run that is too long for a URL is saved as a file.
         if text.len() > LINK_MAX {

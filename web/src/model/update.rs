@@ -61,12 +61,17 @@ impl Page {
                 self.finish_animation();
                 return true;
             }
+        } else if self.playback.wait_ms > 0.0 {
+            self.playback.wait_ms -= elapsed_ms;
         } else {
             self.playback.tick(elapsed_ms);
             let clock = Instant::from_micros(self.playback.clock_us);
-            self.run
-                .sim
-                .advance(self.playback.until.map_or(clock, |until| until.min(clock)), has_time);
+            let pause = self.run.next_figure_pause().filter(|_| self.settings.embedded);
+            let limits = self.playback.until.into_iter().chain(pause.map(|(at, _)| at));
+            self.run.sim.advance(limits.fold(clock, Instant::min), has_time);
+            if let Some((_, wait_ms)) = pause.filter(|(at, _)| *at <= self.run.sim.now()) {
+                self.playback.wait_ms = wait_ms;
+            }
             // If the frame budget ran out, the clock waits for the simulation.
             self.playback.clock_us = self.playback.clock_us.min(self.run.sim.now().as_micros());
         }
@@ -207,11 +212,9 @@ impl Page {
             Msg::Export(what) => return vec![Cmd::Export(what)],
             Msg::Share => return self.share(ShareScope::Run),
             Msg::ShareConfirmed(what) => return self.share_confirmed(what),
-            Msg::OpenFullPage => {
-                self.playback.playing = false;
-                return vec![Cmd::OpenWindow(self.url_suffix(""))];
-            }
-            Msg::CopyEmbedCode => return self.share(ShareScope::Embed),
+            Msg::OpenFullPage => return vec![Cmd::OpenWindow(self.shared_route().url())],
+            Msg::PlayFigure(figure) => self.play_figure(figure),
+            Msg::FilterSituations(filter) => return self.filter_situations(filter),
             Msg::FrameRequest(wish) => return self.handle_frame_request(wish),
             Msg::ShowNotice(notice) => self.notice = Some(notice),
             Msg::CloseNotice => self.notice = None,
@@ -248,6 +251,11 @@ impl Page {
         }
         self.refresh();
         Vec::new()
+    }
+
+    fn filter_situations(&mut self, filter: Option<String>) -> Vec<Cmd> {
+        self.route = Route::Situations { id: None, filter };
+        vec![Cmd::ReplaceFragment(self.route.fragment())]
     }
 
     fn set_overlay(&mut self, overlay: Option<Overlay>) {
@@ -318,7 +326,7 @@ impl Page {
             }
         }
         if self.playback.playing && self.playback.until.is_none() {
-            self.playback.until = self.run.situation_end();
+            self.playback.until = self.run.situation_end().or_else(|| self.run.figure_end());
         }
         self.playback.tempo =
             playback::tempo(self.playback.speed, &self.run.sim, &self.run.picture, &self.run.scene);

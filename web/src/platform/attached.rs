@@ -14,7 +14,8 @@ use crate::source::report::{ClusterEvent, NodeReport, Report};
 /// Waits for a report that is newer than `since`; `None` if the server has no reports.
 pub async fn poll_live_cluster(since: u64) -> Option<Report> {
     // `gloo-net` appends `&` to a query that is already in the URL, which the server cannot parse.
-    let request = Request::get("attach.json").query([("since", since.to_string())]);
+    let url = super::html_attribute("data-root")? + "attach.json";
+    let request = Request::get(&url).query([("since", since.to_string())]);
     let response = request.send().await.ok()?;
     let text = response.text().await.ok().filter(|_| response.ok())?;
     // Some web servers answer every address with a page.

@@ -75,13 +75,6 @@ pub fn decode_message<T: DeserializeOwned>(event: &Event) -> Option<T> {
     serde_json::from_str(&event.dyn_ref::<MessageEvent>()?.data().as_string()?).ok()
 }
 
-/// Opens a URL fragment in place of the current history entry.
-pub fn redirect(fragment: &str) {
-    if let Some(window) = super::window() {
-        window.location().replace(&super::url_with_fragment(fragment)).ok();
-    }
-}
-
 /// Pauses or resumes all CSS animations and transitions.
 pub fn set_animations_paused(is_paused: bool) {
     animations().iter().for_each(if is_paused { Animation::pause } else { Animation::play });

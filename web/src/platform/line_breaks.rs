@@ -46,6 +46,10 @@ fn join_phrases(text: &str) -> String {
 }
 
 fn segmenter() -> Option<JsValue> {
+    // Pages are also rendered at build time.
+    if !cfg!(target_arch = "wasm32") {
+        return None;
+    }
     let intl = Reflect::get(&js_sys::global(), &"Intl".into()).ok()?;
     let class: Function = Reflect::get(&intl, &"Segmenter".into()).ok()?.dyn_into().ok()?;
     let lang = Lang::ALL.into_iter().find(|lang| lang.script() == Script::Han)?;

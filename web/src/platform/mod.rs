@@ -5,6 +5,7 @@ mod attached;
 mod frame;
 pub mod iframe;
 mod line_breaks;
+pub mod location;
 mod panic;
 mod svg_export;
 mod text_input;
@@ -81,32 +82,6 @@ pub fn query() -> String {
     window().and_then(|w| w.location().search().ok()).unwrap_or_default()
 }
 
-/// Navigates to a fragment, with a new history entry.
-pub fn navigate(fragment: &str) {
-    if let Some(window) = window() {
-        let location = window.location();
-        // The URL of a situation redirects to the Lab. In the history, it would trap the Back
-        // button.
-        let redirects = location.hash().is_ok_and(|now| now.starts_with("#/situations/"));
-        // A sandboxed frame may not change its URL. The page works without that.
-        let result =
-            if redirects { location.replace(fragment) } else { location.set_hash(fragment) };
-        result.unwrap_or(());
-    }
-}
-
-/// The current URL with another fragment.
-pub fn url_with_fragment(fragment: &str) -> String {
-    let href = window().and_then(|w| w.location().href().ok()).unwrap_or_default();
-    format!("{}{fragment}", href.split('#').next().unwrap_or(""))
-}
-
-/// The current URL with another query and fragment.
-pub fn url_with_suffix(end: &str) -> String {
-    let href = window().and_then(|w| w.location().href().ok()).unwrap_or_default();
-    format!("{}{end}", href.split(['?', '#']).next().unwrap_or(""))
-}
-
 /// Opens a URL in a new window.
 pub fn open_window(address: &str) {
     if let Some(window) = window() {
@@ -116,7 +91,7 @@ pub fn open_window(address: &str) {
 }
 
 /// Listens to an event of the window, for the lifetime of the page.
-fn on_window(event: &'static str, callback: impl Fn() + 'static) {
+pub fn on_window(event: &'static str, callback: impl Fn() + 'static) {
     if let Some(window) = window() {
         EventListener::new(&window, event, move |_| callback()).forget();
     }
@@ -133,11 +108,6 @@ pub fn on_key(callback: impl Fn(KeyboardEvent) + 'static) {
         })
         .forget();
     }
-}
-
-/// Listens to changes of the fragment.
-pub fn on_fragment(callback: impl Fn(String) + 'static) {
-    on_window("hashchange", move || callback(fragment()));
 }
 
 /// Calls `callback` with [`is_narrow`] whenever the window is resized.
@@ -217,7 +187,7 @@ pub fn read_file(event: &yew::Event, callback: impl FnOnce(String) + 'static) {
 
 /// The URL of a file of this build. Each build has its own folder.
 pub fn asset_url(path: &str) -> String {
-    let folder = root().and_then(|root| root.get_attribute("data-files")).unwrap_or_default();
+    let folder = html_attribute("data-files").unwrap_or_default();
     format!("{folder}{path}")
 }
 
@@ -255,24 +225,48 @@ pub fn random_seed() -> u64 {
     seed
 }
 
-/// Sets the title, and the root attributes that style sheets and assistive technology read.
-pub fn set_document_attributes(
-    lang: &str,
-    theme: &str,
-    profile: &str,
-    reduced_motion: bool,
-    title: &str,
-) {
-    let Some(document) = document() else { return };
-    document.set_title(title);
-    let Some(html) = document.document_element() else { return };
-    let motion = if reduced_motion { "reduced" } else { "full" };
-    for (name, value) in
-        [("lang", lang), ("data-theme", theme), ("data-profile", profile), ("data-motion", motion)]
-    {
+fn html_attribute(name: &str) -> Option<String> {
+    document()?.document_element()?.get_attribute(name)
+}
+
+/// Sets the root attributes that style sheets, scripts and assistive technology read.
+pub fn set_html_attributes(attributes: &[(&str, &str)]) {
+    let Some(html) = document().and_then(|document| document.document_element()) else { return };
+    for (name, value) in attributes {
         if html.get_attribute(name).as_deref() != Some(value) {
             html.set_attribute(name, value).unwrap_or(());
         }
+    }
+}
+
+/// Sets the title of the window.
+pub fn set_title(title: &str) {
+    if let Some(document) = document().filter(|document| document.title() != title) {
+        document.set_title(title);
+    }
+}
+
+fn select(selector: &str) -> Option<Element> {
+    document()?.query_selector(selector).ok()?
+}
+
+/// Whether an element matches.
+pub fn exists(selector: &str) -> bool {
+    select(selector).is_some()
+}
+
+/// Removes the first element that matches.
+pub fn remove(selector: &str) {
+    if let Some(element) = select(selector) {
+        element.remove();
+    }
+}
+
+/// Reveals the document's message that the live page could not start.
+pub fn show_start_failure(error: &str) {
+    set_html_attributes(&[("data-failure", "start")]);
+    if let Some(element) = select("#missing samp") {
+        element.set_text_content(Some(error));
     }
 }
 
@@ -386,12 +380,4 @@ pub fn attribute_at(event: &yew::Event, name: &str) -> Option<String> {
 pub fn year_month() -> (u16, u8) {
     let today = js_sys::Date::new_0();
     (today.get_full_year().try_into().unwrap_or(0), (today.get_month() + 1).try_into().unwrap_or(1))
-}
-
-/// Replaces the URL's fragment, without a history entry or a `hashchange` event.
-pub fn replace_fragment(fragment: &str) {
-    if let Some(history) = window().and_then(|window| window.history().ok()) {
-        // A sandboxed frame may not change its URL. The page works without that.
-        history.replace_state_with_url(&JsValue::NULL, "", Some(fragment)).unwrap_or(());
-    }
 }

@@ -31,7 +31,7 @@ pub(super) fn export_dialog(cx: ViewContext<'_>) -> Html {
 /// Generates an export and starts its download.
 pub(super) fn save(export: Export, page: &Page, messages: &Messages) {
     let (name, bytes) = match export {
-        Export::Picture => match platform::stage_svg(&overlay_svg(page, messages)) {
+        Export::Picture => match picture(page, messages) {
             Some(picture) => ("cluster.svg", picture.into_bytes()),
             None => return,
         },
@@ -39,6 +39,11 @@ pub(super) fn save(export: Export, page: &Page, messages: &Messages) {
         Export::Logs => ("logs.zip", page.logs()),
     };
     platform::download(name, &bytes);
+}
+
+/// The stage as a standalone SVG, if the screen has one.
+pub(super) fn picture(page: &Page, messages: &Messages) -> Option<String> {
+    platform::stage_svg(&overlay_svg(page, messages))
 }
 
 /// Returns SVG for the layers above the stage: messages in flight, and the viewpoint label.

@@ -2,7 +2,7 @@
 
 use slotscope_tutorial::{
     ActionButton, Check, Layer, LinkTarget, NextLink, Player, Press, Quiz, Screen as Step, Stop,
-    StopContent, Text, plain_text, texts,
+    StopContent, Text, course, plain_text, texts,
 };
 use yew::prelude::*;
 
@@ -514,7 +514,7 @@ fn next_link(cx: ViewContext<'_>, stop: &Stop, at: usize, link: &NextLink) -> Ht
     let w = cx.messages;
     let (to, destination) = match &link.to {
         LinkTarget::Lesson(id) => {
-            (format!("lesson-{id}"), t!(w, "door-lesson", n = id.trim_start_matches('0')))
+            (format!("lesson-{id}"), t!(w, "door-lesson", n = course::shown_number(id)))
         }
         LinkTarget::Map => ("map".into(), t!(w, "learn")),
         LinkTarget::Situation(_) => ("lab".into(), t!(w, "door-lab-scene")),

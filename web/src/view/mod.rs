@@ -7,16 +7,20 @@ mod class_bridge;
 mod clients;
 mod compare;
 mod console;
+pub mod diagram;
+mod dispatch;
 mod drills;
 mod embed;
 mod explain;
 mod files;
+pub mod icon;
 mod inspector;
 mod keys;
 mod lab;
 mod lab_actions;
 mod lesson;
 mod lesson_blocks;
+mod lesson_title;
 mod line_input;
 mod log;
 mod map;
@@ -27,14 +31,17 @@ mod pasted_cluster;
 mod projector;
 mod prose;
 mod repairs;
+pub mod share_menu;
 mod shell;
 mod situations;
 mod sorting_quiz;
 mod stage;
+mod start;
 mod status;
 mod strip;
 mod terminal;
 mod timeline;
+pub mod top_bar;
 mod version_comparison;
 mod versions;
 mod why;
@@ -43,17 +50,33 @@ mod writes;
 pub use app::start;
 
 use slotscope_core::sim::FlightKind;
-use yew::{Callback, Html, NodeRef, html, html::Scope};
+use yew::{Callback, Html, NodeRef, html};
 
 use crate::{
     i18n::{Messages, Script},
-    model::{ClockMsg, Msg, Page, Route, Run},
+    model::{ClockMsg, Links, Msg, Page, Route, Run},
     platform,
 };
+
+/// The whole page without event handlers, for rendering at build time.
+pub fn prerender(page: &Page, messages: &Messages, links: &Links) -> Html {
+    let cx =
+        ViewContext { page, run: &page.run, messages, links, link: &dispatch::Dispatch::default() };
+    shell::shell(cx, &NodeRef::default(), &NodeRef::default())
+}
+
+/// Like [`prerender`], but only the stage.
+pub fn prerender_stage(page: &Page, messages: &Messages, links: &Links) -> Html {
+    let cx =
+        ViewContext { page, run: &page.run, messages, links, link: &dispatch::Dispatch::default() };
+    stage::stage(cx, &NodeRef::default())
+}
 
 /// The view of the current route. `canvas` and `other` are for the stage and for the run beside it.
 fn screen(cx: ViewContext<'_>, canvas: &NodeRef, other: &NodeRef) -> Html {
     match &cx.page.route {
+        Route::Start if start::is_hero(cx.page) => start::hero(cx, canvas),
+        Route::Figure { .. } => Html::default(),
         Route::Start | Route::Lesson { .. } => lesson::lesson_screen(cx, canvas),
         Route::Map => map::map(cx),
         Route::Lab { .. } => lab::lab(cx, canvas, other),
@@ -72,7 +95,8 @@ pub(crate) struct ViewContext<'a> {
     /// The run that is drawn: that of the page, or the one beside it.
     pub run: &'a Run,
     pub messages: &'a Messages,
-    pub link: &'a Scope<app::App>,
+    pub links: &'a Links,
+    pub link: &'a dispatch::Dispatch,
 }
 
 impl ViewContext<'_> {

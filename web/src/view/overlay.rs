@@ -160,7 +160,6 @@ fn run_details(cx: ViewContext<'_>) -> Html {
             </dl>
             <p class="row">
                 <button class="strong" onclick={cx.on(Msg::Share)}>{ t!(w, "share") }</button>
-                <button data-testid="excerpt" onclick={cx.on(Msg::CopyEmbedCode)}>{ t!(w, "run-excerpt") }</button>
                 <button data-testid="restart-run" onclick={cx.link.callback(|_| {
                     platform::focus_id("stage");
                     Event::Page(Msg::Restart)

@@ -80,7 +80,7 @@ fn span(cx: ViewContext<'_>, stop: &Stop, span: &Span) -> Html {
             }
         }
         Span::Link { text, to } => {
-            html! { <a href={to.clone()} target="_blank" rel="noopener">{ text.clone() }</a> }
+            html! { <a href={cx.links.resolve(to)} target="_blank" rel="noopener">{ text.clone() }</a> }
         }
         Span::Run { text, ask } => {
             let number = stop.value(ask).unwrap_or(text).to_owned();

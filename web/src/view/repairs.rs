@@ -13,7 +13,7 @@ pub(super) fn repairs(cx: ViewContext<'_>, id: Option<&str>) -> Html {
         return procedure(cx, &found);
     }
     let entry = |one: Procedure| {
-        html! { <li>{ link(&one.id, &one.title) }<p>{ one.when }</p></li> }
+        html! { <li>{ link(cx, &one.id, &one.title) }<p>{ one.when }</p></li> }
     };
     html! {
         <main class="map repairs" data-testid="repairs">
@@ -38,8 +38,10 @@ fn procedure(cx: ViewContext<'_>, procedure: &Procedure) -> Html {
         }
     });
     let sections: Vec<Html> = sections.collect();
-    let others =
-        procedure.see_also.iter().map(|other| html! { <li>{ link(&other.id, &other.title) }</li> });
+    let others = procedure
+        .see_also
+        .iter()
+        .map(|other| html! { <li>{ link(cx, &other.id, &other.title) }</li> });
     html! {
         <main class="map repairs" data-testid="repair" data-repair={procedure.id.clone()}>
             <h1 class="say" id="repairs-title">{ procedure.title.clone() }</h1>
@@ -52,7 +54,7 @@ fn procedure(cx: ViewContext<'_>, procedure: &Procedure) -> Html {
                 <h2>{ procedure.see_also_heading.clone() }</h2>
                 <ul>{ for others }</ul>
             }
-            <p><a href={Route::Repairs { id: None }.fragment()}>{ t!(cx.messages, "repairs-all") }</a></p>
+            <p><a href={cx.links.route(&Route::Repairs { id: None })}>{ t!(cx.messages, "repairs-all") }</a></p>
         </main>
     }
 }
@@ -69,7 +71,7 @@ pub(super) fn step(step: &Step) -> Html {
     }
 }
 
-pub(super) fn link(id: &str, title: &str) -> Html {
-    let href = Route::Repairs { id: Some(id.to_owned()) }.fragment();
+pub(super) fn link(cx: ViewContext<'_>, id: &str, title: &str) -> Html {
+    let href = cx.links.route(&Route::Repairs { id: Some(id.to_owned()) });
     html! { <a {href} data-testid="repair-link" data-repair={id.to_owned()}>{ title.to_owned() }</a> }
 }

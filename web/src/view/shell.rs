@@ -3,9 +3,16 @@
 use slotscope_tutorial::Layer;
 use yew::prelude::*;
 
-use super::{ViewContext, app::Event, drills, overlay, timeline};
+use super::{
+    ViewContext,
+    app::Event,
+    drills, lesson_title, overlay,
+    share_menu::{ShareCallbacks, share_menu},
+    start, timeline,
+    top_bar::TopBar,
+};
 use crate::{
-    i18n::{Lang, format_seconds, reason},
+    i18n::{format_seconds, reason},
     model::{AttachState, LessonMsg, Msg, Notice, Overlay, Route, ShareScope, Tab, Theme},
     t,
 };
@@ -21,6 +28,8 @@ pub(super) fn shell(cx: ViewContext<'_>, canvas: &NodeRef, other: &NodeRef) -> H
         page.has_lanes().then_some("with-lanes"),
         cx.run.beside.is_some().then_some("side-by-side"),
         (settings.embedded && page.route.id() == "lab").then_some("embedded"),
+        (settings.embedded && page.route.is_lesson()).then_some("embedded-lesson"),
+        start::is_hero(page).then_some("is-hero"),
         page.lesson.has_pointer_moved.then_some("aimed"),
         (!page.staging.shows(&Layer::Nodes)).then_some("flat"),
         page.lesson.is_interactive().then_some("busy"),
@@ -40,6 +49,8 @@ pub(super) fn shell(cx: ViewContext<'_>, canvas: &NodeRef, other: &NodeRef) -> H
             {class}
             {onmousemove}
             data-testid="app"
+            data-live={(cfg!(target_arch = "wasm32") && page.is_loaded()).to_string()}
+            data-fragment={page.route.fragment()}
             data-lang={settings.lang.id()}
             data-theme={settings.theme.id()}
             data-route={page.route.id()}
@@ -52,6 +63,7 @@ pub(super) fn shell(cx: ViewContext<'_>, canvas: &NodeRef, other: &NodeRef) -> H
             data-tab={tab_name(page.tab)}
         >
             { header(cx) }
+            { lesson_title::lesson_title(cx) }
             { notice(cx) }
             { body }
             { overlay::overlay(cx) }
@@ -73,62 +85,36 @@ pub(super) const fn tab_name(tab: Tab) -> &'static str {
 }
 
 fn header(cx: ViewContext<'_>) -> Html {
-    let (page, messages) = (cx.page, cx.messages);
-    let nav_link = |route: Route, text: String| {
-        let (here, href) = (page.route.id() == route.id(), route.fragment());
-        html! { <a {href} class={here.then_some("here")} aria-current={here.then_some("page")}>{ text }</a> }
-    };
-    let lesson = page.lesson.player.as_ref().map(slotscope_tutorial::Player::lesson);
-    let lesson = lesson.filter(|_| matches!(page.route, Route::Lesson { .. })).map(|lesson| {
-        let number = t!(messages, "lesson-n", n = lesson.id.trim_start_matches('0'));
-        ("#/learn", t!(messages, "learn"), number, lesson.title.clone())
-    });
-    let drill = drills::header_title(cx)
-        .map(|name| ("#/drills", t!(messages, "drills"), t!(messages, "drills"), name));
-    let title = lesson.or(drill).map(|(href, title, number, name)| {
-        html! {
-            <a class="lesson-name" {href} {title}>
-                <span class="lesson-number">{ number }</span>{ "\u{2002}" }
-                <span class="here">{ name }</span>
+    let ViewContext { page, messages, links, .. } = cx;
+    let in_lab = matches!(page.route, Route::Lab { .. });
+    let controls = html! {
+        if let Some(name) = drills::header_title(cx) {
+            <a class="lesson-name" href={links.route(&Route::Drills { id: None, run: None })}>
+                <span class="lesson-number">{ t!(messages, "nav-drills") }</span>{ "\u{2002}" }<b>{ name }</b>
             </a>
+        } else if in_lab && !page.settings.narrow {
+            { timeline::branch_selector(cx) }
         }
-    });
-    let languages = Lang::ALL.into_iter().filter(|lang| *lang != page.settings.lang).map(|lang| {
-        let id = format!("lang-{}", lang.id());
-        html! { <button data-testid={id} lang={lang.tag()} onclick={cx.on(Msg::SetLang(lang))}>{ lang.name() }</button> }
-    });
-    html! {
-        <header class="top">
-            <a class="brand" href="#/" aria-label="Slotscope">
-                <svg viewBox="0 0 32 32" width="20" height="20" aria-hidden="true">
-                    <circle cx="16" cy="16" r="13" class="brand-ring" />
-                    <circle cx="16" cy="16" r="6" class="brand-dot" />
-                </svg>
-                if title.is_none() { <span>{ "Slotscope" }</span> }
-            </a>
-            if let Some(title) = title { { title } } else {
-                <nav aria-label={t!(messages, "screens")}>
-                    { nav_link(Route::Map, t!(messages, "learn")) }
-                    { nav_link(Route::Situations { id: None }, t!(messages, "situations")) }
-                    { nav_link(Route::Lab { run: None }, t!(messages, "lab")) }
-                    // Phones and the Lab have no room for this link, and show it in the menu.
-                    if !page.settings.narrow && !matches!(page.route, Route::Lab { .. }) {
-                        { nav_link(Route::Drills { id: None, run: None }, t!(messages, "drills")) }
-                    }
-                </nav>
-            }
-            if matches!(page.route, Route::Lab { .. }) && !page.settings.narrow { { timeline::branch_selector(cx) } }
-            <span class="grow" />
-            if matches!(page.route, Route::Lab { .. }) && !page.settings.narrow {
-                <button data-testid="share" onclick={cx.on(Msg::Share)}>{ t!(messages, "share") }</button>
-            }
-            { for languages }
-            { menu(cx) }
-        </header>
+    };
+    let callbacks = ShareCallbacks {
+        on_open: Some(cx.link.callback(|_| Event::ShareOpened)),
+        on_copy_link: in_lab.then(|| cx.on(Msg::Share)),
+        on_more: (in_lab || page.route.is_lesson())
+            .then(|| cx.on(Msg::SetOverlay(Some(Overlay::Files)))),
+    };
+    TopBar {
+        messages,
+        links,
+        path: &page.route.path(),
+        controls,
+        share: share_menu(messages, &page.share, callbacks),
+        menu: menu(cx),
+        on_language: Some(cx.link.callback(|lang| Event::Page(Msg::SetLang(lang)))),
     }
+    .view()
 }
 
-/// The ••• menu.
+/// The live page's entries of the menu.
 fn menu(cx: ViewContext<'_>) -> Html {
     let (page, w) = (cx.page, cx.messages);
     let theme = match page.settings.theme {
@@ -139,33 +125,24 @@ fn menu(cx: ViewContext<'_>) -> Html {
     let in_lesson = matches!(page.route, Route::Lesson { .. });
     // The browser closes a popover by itself: on Escape, on a click elsewhere, and on a choice.
     let item = |id: &'static str, text: String, msg: Msg| {
-        html! { <button data-testid={id} popovertarget="menu" popovertargetaction="hide" onclick={cx.on(msg)}>{ text }</button> }
+        html! { <button class="needs-js" data-testid={id} popovertarget="menu" popovertargetaction="hide" onclick={cx.on(msg)}>{ text }</button> }
     };
     html! {
         <>
-            <button class="more" data-testid="menu" popovertarget="menu" aria-label={t!(w, "menu")}>{ "•••" }</button>
-            <div class="menu" id="menu" popover="auto">
-                if !page.settings.is_projected() { { item("theme-switch", theme, Msg::ToggleTheme) } }
-                if !page.settings.narrow { { item("profile-switch", profile, Msg::ToggleProjector) } }
-                if in_lesson {
-                    { item("start-over", t!(w, "start-over"), Msg::Lesson(LessonMsg::StartOver)) }
-                    { item("to-map", t!(w, "learn"), Msg::Navigate(Route::Map)) }
-                    { item("to-lab", t!(w, "lab"), Msg::Navigate(Route::Lab { run: None })) }
-                }
-                if in_lesson || matches!(page.route, Route::Lab { .. }) {
-                    { item("files", t!(w, "files"), Msg::SetOverlay(Some(Overlay::Files))) }
-                }
-                { item("versions", t!(w, "versions-menu"), Msg::SetOverlay(Some(Overlay::Versions))) }
-                { item("to-drills", t!(w, "drills"), Msg::Navigate(Route::Drills { id: None, run: None })) }
-                { item("to-explain", t!(w, "explain"), Msg::Navigate(Route::Explain)) }
-                { item("to-repairs", t!(w, "repairs"), Msg::Navigate(Route::Repairs { id: None })) }
-                { item("to-attach", t!(w, "attach"), Msg::Navigate(Route::Attach)) }
-                if matches!(page.route, Route::Lab { .. }) {
-                    if page.settings.narrow { { item("share", t!(w, "share"), Msg::Share) } }
-                    { item("keys-help", t!(w, "keys"), Msg::SetOverlay(Some(Overlay::Shortcuts))) }
-                    { item("run-about", t!(w, "run-title"), Msg::SetOverlay(Some(Overlay::RunInfo))) }
-                }
-            </div>
+            if !page.settings.is_projected() { { item("theme-switch", theme, Msg::ToggleTheme) } }
+            if !page.settings.narrow { { item("profile-switch", profile, Msg::ToggleProjector) } }
+            if in_lesson { { item("start-over", t!(w, "start-over"), Msg::Lesson(LessonMsg::StartOver)) } }
+            if in_lesson || matches!(page.route, Route::Lab { .. }) {
+                { item("files", t!(w, "files"), Msg::SetOverlay(Some(Overlay::Files))) }
+            }
+            { item("versions", t!(w, "versions-menu"), Msg::SetOverlay(Some(Overlay::Versions))) }
+            { item("to-explain", t!(w, "explain"), Msg::Navigate(Route::Explain)) }
+            { item("to-repairs", t!(w, "repairs"), Msg::Navigate(Route::Repairs { id: None })) }
+            { item("to-attach", t!(w, "attach"), Msg::Navigate(Route::Attach)) }
+            if matches!(page.route, Route::Lab { .. }) {
+                { item("keys-help", t!(w, "keys"), Msg::SetOverlay(Some(Overlay::Shortcuts))) }
+                { item("run-about", t!(w, "run-title"), Msg::SetOverlay(Some(Overlay::RunInfo))) }
+            }
         </>
     }
 }

@@ -33,6 +33,7 @@ pub(super) fn status_panel(cx: ViewContext<'_>) -> Html {
             if let Some(node) = selected { { node_card::node_card(cx, node.host) } }
             else if !is_at_situation_start(cx) { { event_list(cx) } }
             { for cx.run.situation.as_ref().map(|one| situation_intro(cx, one)) }
+            { for cx.run.unchanged_figure().map(|figure| super::embed::figure_context(cx, figure)) }
             // Hide the status while the story is shown: it would repeat the story and push it out
             // of view.
             <p class={if is_at_situation_start(cx) && selected.is_none() { "unseen" } else { "say" }} data-testid="now" aria-live="polite">{ sentence(cx, &text) }</p>

@@ -35,7 +35,7 @@ impl Browser {
         let mut page = Page::new(Settings::default(), 1).unwrap();
         let cmds = page.update(msg);
         // The map is read after the progress has been added.
-        let [Cmd::TransferProgress(transfer), Cmd::ReplaceFragment(_), Cmd::FetchMap(_)] =
+        let [Cmd::TransferProgress(transfer), Cmd::ReplaceFragment(_), Cmd::FetchMap(_), ..] =
             &cmds[..]
         else {
             panic!("{cmds:?}")

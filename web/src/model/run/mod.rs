@@ -51,6 +51,8 @@ pub struct Run {
     pub beside: Option<Box<ComparedRun>>,
     /// The situation that the run was opened from.
     pub situation: Option<Situation>,
+    /// The figure of an answer page from which the run comes.
+    pub figure: Option<Box<slotscope_tutorial::answer::AnswerRun>>,
     /// The known and the assumed facts, if the run was rebuilt from logs.
     pub facts: Vec<Fact>,
     /// The task that a lesson has set.
@@ -128,6 +130,7 @@ impl Run {
             branches: Branches::default(),
             beside: None,
             situation: None,
+            figure: None,
             is_from_drill: false,
             facts: Vec::new(),
             lab_task: None,

@@ -24,7 +24,7 @@ impl Run {
             left_at,
         };
         let mut all = Vec::new();
-        if let Some(other) = self.other().filter(|_| scope != ShareScope::Embed) {
+        if let Some(other) = self.other() {
             all.push(future(&other.sim, &other.branches.current, other.sim.now()));
         }
         if scope == ShareScope::All {

@@ -30,8 +30,10 @@ impl Filter {
         Some(fields.join(".").trim_end_matches('.').to_owned()).filter(|text| !text.is_empty())
     }
 
-    pub fn matches(&self, situation: &Situation) -> bool {
-        let texts = [&situation.title, &situation.story, &situation.watch, &situation.question];
+    /// Words are looked for in the situation's text, and in `labels`.
+    pub fn matches(&self, situation: &Situation, labels: &str) -> bool {
+        let texts =
+            [labels, &situation.title, &situation.story, &situation.watch, &situation.question];
         let has = |word: &str| texts.iter().any(|text| text.to_lowercase().contains(word));
         self.topic.is_none_or(|topic| situation.topic.as_deref() == Some(topic))
             && self.kind.is_none_or(|kind| situation.kind == kind)
@@ -67,9 +69,13 @@ mod tests {
                 .unwrap();
         let ids = |filter: Filter| -> Vec<&str> {
             let english = all.iter().map(|loaded| &loaded.translations[0].1);
-            english.filter(|one| filter.matches(one)).map(|one| &*one.id).collect()
+            english.filter(|one| filter.matches(one, "Split brain")).map(|one| &*one.id).collect()
         };
         assert_eq!(ids(Filter::decode("lost-writes.rule")), ["29-majority"]);
+        assert_eq!(
+            ids(Filter { words: "split brain".into(), ..Filter::default() }).len(),
+            all.len()
+        );
         assert_eq!(ids(Filter::decode("votes.watch")), ["13-asks-too-early"]);
         assert_eq!(
             ids(Filter { words: "FULL disk".into(), ..Filter::decode("votes") }),

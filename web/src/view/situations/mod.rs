@@ -25,6 +25,7 @@ pub(super) fn situations(cx: ViewContext<'_>) -> Html {
         Route::Situations { filter: Some(text), .. } => Filter::decode(text),
         _ => Filter::default(),
     };
+    let labels: Vec<String> = all.iter().map(|one| labels(cx, one)).collect();
     let option = |group: &str, id: Option<&'static str>, other: Filter| {
         let id = id.unwrap_or("all");
         html! {
@@ -36,7 +37,7 @@ pub(super) fn situations(cx: ViewContext<'_>) -> Html {
                 onclick={cx.on(Msg::FilterSituations(other.encode()))}
             >
                 { t!(w, &format!("situations-by-{group}-{id}")) }{ " " }
-                <small>{ all.iter().filter(|one| other.matches(one)).count() }</small>
+                <small>{ all.iter().zip(&labels).filter(|(one, labels)| other.matches(one, labels)).count() }</small>
             </button>
         }
     };
@@ -46,7 +47,8 @@ pub(super) fn situations(cx: ViewContext<'_>) -> Html {
     let kinds = once(None)
         .chain(SituationKind::ALL.map(Some))
         .map(|kind| option("kind", kind.map(SituationKind::id), Filter { kind, ..filter.clone() }));
-    let shown: Vec<_> = all.iter().enumerate().filter(|(_, one)| filter.matches(one)).collect();
+    let shown: Vec<_> =
+        all.iter().enumerate().filter(|(at, one)| filter.matches(one, &labels[*at])).collect();
     html! {
         <main class="site-page course" data-testid="situations">
             { map::header(cx, &t!(w, "situations-lead")) }
@@ -69,6 +71,15 @@ pub(super) fn situations(cx: ViewContext<'_>) -> Html {
             </div>
         </main>
     }
+}
+
+/// The names of a situation's topic and lesson, which have the terms that people filter by.
+fn labels(cx: ViewContext<'_>, situation: &Situation) -> String {
+    let topic =
+        situation.topic.as_ref().map(|id| t!(cx.messages, &format!("situations-by-topic-{id}")));
+    let lesson =
+        cx.page.course_map.iter().find(|(entry, _)| situation.lesson.as_ref() == Some(&entry.id));
+    format!("{} {}", topic.unwrap_or_default(), lesson.map_or("", |(entry, _)| &entry.title))
 }
 
 fn word_field(cx: ViewContext<'_>, filter: &Filter) -> Html {

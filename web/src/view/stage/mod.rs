@@ -66,6 +66,7 @@ pub(super) fn stage(cx: ViewContext<'_>, canvas: &NodeRef) -> Html {
                 <g>{ for shown.iter().map(|n| node::node(cx, n)) }</g>
                 <g>{ for scissors }</g>
                 { applications::clients(cx) }
+                { super::start::legend(cx) }
             </svg>
             <canvas ref={canvas.clone()} aria-hidden="true" />
             { observer_control(cx) }

@@ -11,7 +11,7 @@ use super::{
 };
 use crate::{
     i18n,
-    model::{LessonMsg, Msg, Side, Tool},
+    model::{LessonMsg, Msg, Route, Side, Tool},
     scene::{
         NodeGlyph, Role,
         layout::{is_crowded, is_too_small_for_label},
@@ -171,7 +171,14 @@ fn names(cx: ViewContext<'_>, n: &NodeGlyph, shows_owners: bool) -> Html {
     let size = cx.run.scene.frame.font_size;
     let is_crowd = is_crowded(cx.run.scene.nodes.len());
     let is_lettered = shows_owners && !is_crowd && sentinels::shows_shard_letter(cx, n);
-    let letter = if is_lettered { shard_letter(n.shard) } else { String::new() };
+    let letter = match (&cx.page.route, n.role) {
+        // A first-time visitor does not know shards yet.
+        (Route::Start, _) if !n.up => t!(cx.messages, "start-role-dead"),
+        (Route::Start, Role::Replica) => t!(cx.messages, "start-role-replica"),
+        (Route::Start, Role::Voter) => t!(cx.messages, "start-role-master"),
+        _ if is_lettered => shard_letter(n.shard),
+        _ => String::new(),
+    };
     let y = if letter.is_empty() { size * 0.36 } else { size * 0.55 };
     html! {
         <>

@@ -1,5 +1,8 @@
 //! The root component. It owns the model, runs the animation frames and executes commands.
 
+mod navigation;
+mod settings;
+
 use std::{cell::RefCell, collections::BTreeMap, rc::Rc};
 
 use gloo_timers::callback::Timeout;
@@ -7,18 +10,20 @@ use slotscope_tutorial::{CourseEntry, Press};
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
+use self::settings::settings;
 use super::{
-    ViewContext, class_bridge::ClassBridge, drills, explain, files, keys, line_input, shell,
+    ViewContext, class_bridge::ClassBridge, dispatch::Dispatch, drills, explain, files, keys,
+    line_input, shell,
 };
 use crate::{
     i18n::{Lang, Messages},
     model::{
-        ClockMsg, Cmd, DRILLS_KEY, DrillMsg, LessonMsg, LessonStatus, LogMsg, Msg, Notice, Page,
-        Progress, ProgressTransfer, Query, READER_VERSION_KEY, Recall, Route, Run, Settings, Tab,
-        TerminalMsg, Theme, WhyQuestion, parse_reader_version,
+        ClockMsg, Cmd, DRILLS_KEY, DrillMsg, LessonMsg, LessonStatus, Links, LogMsg, Msg, Notice,
+        Page, Progress, ProgressTransfer, Query, Recall, Route, Run, Tab, TerminalMsg, WhyQuestion,
+        fragment_to_url,
     },
     paint,
-    platform::{self, FetchError, Worker},
+    platform::{self, FetchError, Worker, location},
     scene::message_animations,
     t,
     worker::drill::{Environment, Focus},
@@ -39,6 +44,14 @@ const NOTICE_MS: u32 = 4000;
 pub(crate) enum Event {
     /// A message for the model.
     Page(Msg),
+    /// A link to the route with this fragment was clicked.
+    LinkClicked(String),
+    /// The share menu is about to open.
+    ShareOpened,
+    /// The reader is leaving the document.
+    Leaving,
+    /// The pending write of this key has succeeded.
+    Stored(String),
     /// A key was pressed.
     Key(KeyboardEvent),
     /// A frame is due.
@@ -63,6 +76,9 @@ pub(crate) struct AppProps {
 pub(crate) struct App {
     page: Page,
     messages: Messages,
+    links: Links,
+    /// The position that was last written to the address bar.
+    synced_position: Option<Route>,
     /// The language whose messages were asked for last.
     requested_lang: Lang,
     canvas: NodeRef,
@@ -101,10 +117,9 @@ pub fn start() {
     spawn_local(async move {
         match fetch_messages(settings().lang).await {
             Ok(text) => {
-                root.set_text_content(None);
-                yew::Renderer::<App>::with_root_and_props(root, AppProps { text }).render();
+                drop(yew::Renderer::<App>::with_root_and_props(root, AppProps { text }).render());
             }
-            Err(error) => root.set_text_content(Some(&error.to_string())),
+            Err(error) => platform::show_start_failure(&error.to_string()),
         }
     });
 }
@@ -113,41 +128,6 @@ pub fn start() {
 async fn fetch_messages(lang: Lang) -> Result<String, FetchError> {
     let bytes = platform::fetch(&format!("words/{}.ftl", lang.id())).await?;
     Ok(String::from_utf8(bytes)?)
-}
-
-fn settings() -> Settings {
-    let search = platform::query();
-    let query = Query(&search);
-    let stored = platform::load("lang");
-    let lang = query
-        .value("lang")
-        .and_then(Lang::of_tag)
-        .or_else(|| stored.as_deref().and_then(Lang::of_tag))
-        .or_else(|| platform::languages().iter().find_map(|l| Lang::of_tag(l)))
-        .unwrap_or_default();
-    let projector = query.value("profile") == Some("projector");
-    let stored = platform::load("theme");
-    let dark = platform::matches_media("(prefers-color-scheme: dark)");
-    let theme = query
-        .value("theme")
-        .and_then(Theme::from_id)
-        .or_else(|| stored.as_deref().and_then(Theme::from_id))
-        .unwrap_or(if dark { Theme::Dark } else { Theme::Light });
-    let still = query.value("motion") == Some("reduced")
-        || platform::matches_media("(prefers-reduced-motion: reduce)");
-    Settings {
-        lang,
-        // A projector needs the contrast of the light theme.
-        theme: if projector { Theme::Light } else { theme },
-        projector,
-        embedded: query.value("embed") == Some("yes"),
-        narrow: platform::is_narrow(),
-        reduced_motion: still,
-        reader_version: platform::load(READER_VERSION_KEY)
-            .as_deref()
-            .and_then(parse_reader_version),
-        ..Settings::default()
-    }
 }
 
 impl Component for App {
@@ -161,8 +141,10 @@ impl Component for App {
         let messages = Messages::parse(settings.lang, ctx.props().text.clone());
         let page = Page::new(settings, seed.unwrap_or_else(platform::random_seed))
             .expect("the built-in plan always starts");
+        location::on_change(ctx.link().callback(|fragment| Event::Page(Msg::UrlChanged(fragment))));
+        location::on_link(ctx.link().callback(Event::LinkClicked));
         let link = ctx.link().clone();
-        platform::on_fragment(move |f| link.send_message(Event::Page(Msg::UrlChanged(f))));
+        platform::on_window("pagehide", move || link.send_message(Event::Leaving));
         let link = ctx.link().clone();
         platform::on_resize(move |narrow| link.send_message(Event::Page(Msg::Resized { narrow })));
         let link = ctx.link().clone();
@@ -170,13 +152,15 @@ impl Component for App {
         let class_bridge = ClassBridge::new(
             ctx.link().callback(|request| Event::Page(Msg::FrameRequest(request))),
         );
-        ctx.link().send_message(Event::Page(Msg::UrlChanged(platform::fragment())));
+        ctx.link().send_message(Event::Page(Msg::UrlChanged(location::route_fragment())));
         let link = Rc::new(RefCell::new(ctx.link().clone()));
         platform::every_frame(move |ms| link.borrow().send_message(Event::Frame(ms)));
         fetch_facts(ctx, messages.lang());
         let now = platform::now_ms();
         Self {
             requested_lang: messages.lang(),
+            links: location::links(messages.lang()),
+            synced_position: None,
             page,
             messages,
             canvas: NodeRef::default(),
@@ -227,6 +211,23 @@ impl Component for App {
                     Timeout::new(BUSY_DELAY_MS, due).forget();
                 }
             }
+            Event::LinkClicked(fragment) => self.navigate(ctx, fragment),
+            Event::ShareOpened => self.prepare_share(),
+            Event::Leaving => {
+                for (key, (value, _)) in core::mem::take(&mut self.pending_writes) {
+                    platform::store(&key, &value);
+                }
+            }
+            Event::Stored(key) => {
+                self.pending_writes.remove(&key);
+                return false;
+            }
+            Event::Page(Msg::UrlChanged(fragment)) => {
+                // This also turns the link of an earlier release into today's address.
+                location::replace(&self.links, &fragment);
+                self.synced_position = None;
+                self.dispatch(ctx, Msg::UrlChanged(fragment));
+            }
             Event::DelayedPress(press) => {
                 self.page.lesson.is_computing = false;
                 self.dispatch(ctx, Msg::Lesson(LessonMsg::Pressed(press)));
@@ -258,24 +259,28 @@ impl Component for App {
             page: &self.page,
             run: &self.page.run,
             messages: &self.messages,
-            link: ctx.link(),
+            links: &self.links,
+            link: &Dispatch(ctx.link().callback(|event| event)),
         };
         shell::shell(screen, &self.canvas, &self.other)
     }
 
-    fn rendered(&mut self, _: &Context<Self>, _: bool) {
+    fn rendered(&mut self, ctx: &Context<Self>, _: bool) {
+        self.replace_prerendered(ctx);
+        self.sync_address();
         self.class_bridge.sync(&self.page, &self.messages);
         let settings = &self.page.settings;
         // Two clusters side by side need the desktop's sizes.
         let is_projected = settings.is_projected() && self.page.run.beside.is_none();
         let profile = if is_projected { "projector" } else { "desk" };
-        platform::set_document_attributes(
-            settings.lang.tag(),
-            settings.theme.id(),
-            profile,
-            settings.reduced_motion,
-            &self.messages.format("title", &[]),
-        );
+        platform::set_html_attributes(&[
+            ("lang", settings.lang.tag()),
+            ("data-lang", settings.lang.id()),
+            ("data-theme", settings.theme.id()),
+            ("data-profile", profile),
+            ("data-motion", if settings.reduced_motion { "reduced" } else { "full" }),
+            ("data-screen-kind", self.page.route.id()),
+        ]);
         if let Some(focus) = self.drill_reveal.take() {
             drills::reveal(focus, settings.narrow);
         }
@@ -372,6 +377,8 @@ impl App {
         self.send_drill_job(ctx);
         let lang = self.page.settings.lang;
         if core::mem::replace(&mut self.requested_lang, lang) != lang {
+            self.links.lang = lang;
+            location::replace(&self.links, &location::route_fragment());
             fetch_facts(ctx, lang);
             let link = ctx.link().clone();
             spawn_local(async move {
@@ -390,7 +397,7 @@ impl App {
         let progress = self.stored(DRILLS_KEY).unwrap_or_default();
         let environment = || Environment {
             progress,
-            base_url: platform::url_with_suffix(""),
+            base_url: self.links.page(""),
             year_month: platform::year_month(),
         };
         let Page { drills, route, settings, .. } = &mut self.page;
@@ -425,7 +432,9 @@ impl App {
                 let link = ctx.link().clone();
                 let (name, stored) = (key.clone(), value.clone());
                 let write = move || {
-                    if !platform::store(&key, &value) {
+                    if platform::store(&key, &value) {
+                        link.send_message(Event::Stored(key));
+                    } else {
                         link.send_message(Event::Page(Msg::ShowNotice(Notice::StorageDenied)));
                     }
                 };
@@ -437,8 +446,8 @@ impl App {
                 let close = move || link.send_message(Event::Page(Msg::CloseNotice));
                 self.notice = Some(Timeout::new(NOTICE_MS, close));
             }
-            Cmd::Navigate(fragment) => platform::navigate(&fragment),
-            Cmd::ReplaceFragment(fragment) => platform::replace_fragment(&fragment),
+            Cmd::Navigate(fragment) => self.navigate(ctx, fragment),
+            Cmd::ReplaceFragment(fragment) => location::replace(&self.links, &fragment),
             Cmd::RevealDrillOutput(focus) => self.drill_reveal = Some(focus),
             Cmd::RunLine(job) => {
                 let respond = |result| Event::Page(Msg::Terminal(TerminalMsg::Response(result)));
@@ -451,23 +460,21 @@ impl App {
             Cmd::CopyCommands(lines) => {
                 copy(ctx, &format!("# {}\n{lines}\n", t!(self.messages, "typed-copy")));
             }
-            Cmd::CopyEmbedCode(part) => {
-                let address = platform::url_with_suffix(&part);
-                copy(
-                    ctx,
-                    &format!(
-                        "<iframe src=\"{address}\" width=\"640\" height=\"400\" title=\"Slotscope\"></iframe>"
-                    ),
-                );
-            }
-            Cmd::OpenWindow(part) => platform::open_window(&platform::url_with_suffix(&part)),
-            Cmd::CopyLink(fragment) => copy(ctx, &platform::url_with_fragment(&fragment)),
+            Cmd::OpenWindow(url) => platform::open_window(&self.links.page(&url)),
+            Cmd::CopyLink(fragment) => copy(ctx, &self.links.page(&fragment_to_url(&fragment))),
             Cmd::PostToParent(event) => platform::iframe::emit(&event),
-            Cmd::Redirect(fragment) => platform::iframe::redirect(&fragment),
+            Cmd::Redirect(fragment) if fragment == location::route_fragment() => {}
+            Cmd::Redirect(fragment) => {
+                ctx.link().send_message(Event::Page(Msg::UrlChanged(fragment)));
+            }
+            Cmd::FetchFigure { id, lang } => {
+                fetch(ctx, format!("answers/{id}.{}", lang.id()), Msg::PlayFigure);
+            }
             Cmd::FocusNode(port) => platform::focus_node(port),
             Cmd::FocusConsole => self.focus_console = true,
             Cmd::FetchLesson { id, lang } => {
-                let stored = self.stored(&format!("lesson-{id}"));
+                let stored =
+                    self.stored(&format!("lesson-{id}")).filter(|_| !self.page.settings.embedded);
                 fetch(ctx, format!("lessons/{id}.{}", lang.id()), |lesson| {
                     Msg::Lesson(LessonMsg::Loaded(Box::new(lesson), stored))
                 });
