@@ -2,6 +2,8 @@
 //!
 //! With `SLOTSCOPE_WRITE_DOCS=1`, the Redis 7.0 tests record them again.
 
+#![allow(clippy::unwrap_used, reason = "helpers of tests are tests")]
+
 use std::{env, fs, process::Command, time::Duration};
 
 use regex_lite::{Captures, Regex};

@@ -156,8 +156,8 @@ fn one_word_for_a_master() {
         {
             continue;
         }
-        // One version fact is about Valkey's word.
-        if file.path.ends_with("/facts.ftl") {
+        // These quote Valkey's word, or let people search for it.
+        if file.path.ends_with("/facts.ftl") || file.path.starts_with("tutorial/answers/") {
             continue;
         }
         let text = file.text.to_lowercase();
@@ -271,8 +271,8 @@ fn readers_are_told_in_plain_english() {
     let kinds = ["lesson.en.md", ".txt", ".ftl"];
     let is_read = |file: &File| {
         let is_text = ["tutorial/", "web/"].iter().any(|folder| file.path.starts_with(folder));
-        // These hold ids, and lines of servers.
-        let others = ["/plan.txt"];
+        // These hold ids, lines of servers, and other people's licences.
+        let others = ["/plan.txt", ".license.txt", "/LICENSE.txt"];
         is_text && !is_test_file(&file.path) && !others.iter().any(|end| file.path.ends_with(end))
     };
     let mut found = Vec::new();

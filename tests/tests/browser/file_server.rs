@@ -120,4 +120,3 @@ pub(super) fn copy(from: &Path, to: &Path) {
         }
     }
 }
-

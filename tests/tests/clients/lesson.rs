@@ -1,4 +1,4 @@
-//! The code in the lesson "In your code" keeps writing through a failover, and the errors that it
+//! The code in the lesson about clients keeps writing through a failover, and the errors that it
 //! shows are real.
 //!
 //! The programs are taken from its last screen; only their ports are changed. Each prints a line for a

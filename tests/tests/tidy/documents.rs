@@ -15,9 +15,12 @@ fn links_lead_somewhere() {
             let is_elsewhere = path.is_empty()
                 || target.contains("://")
                 || path.starts_with("mailto")
-                || (["term:", "fact:", "repair:", "run:", "seconds:", "stretch:", "last-", "<if:"]
-                    .iter()
-                    .any(|kind| path.starts_with(kind))
+                || ([
+                    "term:", "fact:", "repair:", "answer:", "setting:", "run:", "seconds:",
+                    "stretch:", "last-", "<if:",
+                ]
+                .iter()
+                .any(|kind| path.starts_with(kind))
                     && ["tutorial/", "docs/writing-"].iter().any(|it| file.path.starts_with(it)));
             // Addresses inside code (`[x](y)` as an example) are rare and would be found here too.
             if !is_elsewhere && !folder.join(path).exists() {

@@ -7,7 +7,8 @@ use std::{
 
 use super::{assert_none, files, is_test_file, module_name, root, syntax};
 
-const CRATES: [&str; 6] = ["core", "native", "tutorial", "web", "xtask", "xtask/bundler"];
+const CRATES: [&str; 7] =
+    ["core", "native", "tutorial", "web", "web/site", "xtask", "xtask/bundler"];
 
 /// A reference in shipped code.
 struct Import {

@@ -3,7 +3,7 @@
 //! Each language gets one file, in which missing translations are filled in with English. The page fetches only that
 //! file, and needs no fallback logic.
 
-use std::{collections::BTreeMap, fs, io::ErrorKind, path::Path};
+use std::{collections::BTreeMap, fs, path::Path};
 
 use anyhow::{Context as _, Result, anyhow, ensure};
 use fluent_syntax::{
@@ -26,19 +26,25 @@ pub fn write(locales: &Path, langs: &[&str], out: &Path) -> Result<()> {
     Ok(())
 }
 
-/// Reads a language's file, if it exists.
-fn read(locales: &Path, lang: &str, name: &str) -> Result<Option<String>> {
-    match fs::read_to_string(locales.join(lang).join(name)) {
-        Err(error) if error.kind() == ErrorKind::NotFound => Ok(None),
-        read => read.map(Some).with_context(|| format!("cannot read locales/{lang}/{name}")),
+/// Concatenates a language's files, if it has any.
+fn read(locales: &Path, lang: &str) -> Result<String> {
+    let mut text = String::new();
+    for entry in fs::read_dir(locales.join(lang)).into_iter().flatten() {
+        let path = entry?.path();
+        if path.extension().is_some_and(|extension| extension == "ftl") {
+            text += &fs::read_to_string(&path)
+                .with_context(|| format!("cannot read {}", path.display()))?;
+            text.push('\n');
+        }
     }
+    Ok(text)
 }
 
 /// The messages and terms of a language, by id and without comments.
 fn parse_messages(locales: &Path, lang: &str) -> Result<BTreeMap<String, Entry<String>>> {
-    let text = read(locales, lang, "page.ftl")?.unwrap_or_default();
+    let text = read(locales, lang)?;
     let resource = parser::parse_runtime(text)
-        .map_err(|(_, errors)| anyhow!("locales/{lang}/page.ftl is not Fluent: {errors:?}"))?;
+        .map_err(|(_, errors)| anyhow!("a file in locales/{lang} is not Fluent: {errors:?}"))?;
     let with_id = |entry: Entry<String>| match &entry {
         Entry::Message(message) => Some((message.id.name.clone(), entry)),
         Entry::Term(term) => Some((format!("-{}", term.id.name), entry)),

@@ -14,7 +14,10 @@ use brotli::enc::BrotliEncoderParams;
 /// The folder with the facts about versions, a file for each language.
 pub const FACTS: &str = "facts";
 /// Files and folders that the first screen does not need.
-const LOADED_LATER: [&str; 5] = ["worker.js", "job-worker.js", "drills.css", "images", "class"];
+const LOADED_LATER: [&str; 8] =
+    ["worker.js", "job-worker.js", "drills.css", "images", "class", "answers", "search", "vendor"];
+/// Smaller files only count towards the sums.
+const LISTED_MIN: u64 = 10_000;
 /// The build fails if the first load is larger, in bytes of brotli.
 const FIRST_LOAD_MAX: u64 = 2_000_000;
 
@@ -22,22 +25,27 @@ const FIRST_LOAD_MAX: u64 = 2_000_000;
 pub fn pack(dist: &Path) -> Result<()> {
     let mut files = Vec::new();
     list(dist, &mut files)?;
+    files.retain(|path| !path.ends_with("card.png"));
     files.sort();
     println!("{:>10} {:>10} {:>10}", "raw", "gzip", "brotli");
     let (mut total, mut first_load, mut lesson, mut language) = ([0_u64; 3], 0, 0, 0);
-    let mut facts = 0;
+    let (mut facts, mut page) = (0, 0);
     for path in &files {
         let bytes = fs::read(path).with_context(|| format!("cannot read {}", path.display()))?;
         let gzip = write(path, "gz", &gzip(&bytes)?)?;
         let brotli = write(path, "br", &brotli(&bytes)?)?;
         let raw = u64::try_from(bytes.len())?;
         let name = path.strip_prefix(dist).unwrap_or(path);
-        println!("{raw:>10} {gzip:>10} {brotli:>10}  {}", name.display());
+        if brotli >= LISTED_MIN {
+            println!("{raw:>10} {gzip:>10} {brotli:>10}  {}", name.display());
+        }
         for (sum, size) in total.iter_mut().zip([raw, gzip, brotli]) {
             *sum += size;
         }
         let is_in = |folder: &str| name.iter().any(|part| part == folder);
-        if is_in("lessons") {
+        if is_in("index.html") {
+            page = page.max(brotli);
+        } else if is_in("lessons") {
             lesson = lesson.max(brotli);
         } else if is_in("words") {
             language = language.max(brotli);
@@ -48,7 +56,7 @@ pub fn pack(dist: &Path) -> Result<()> {
         }
     }
     println!("{:>10} {:>10} {:>10}  in all", total[0], total[1], total[2]);
-    first_load += lesson + language + facts;
+    first_load += page + lesson + language + facts;
     println!("{first_load:>32}  first load");
     ensure!(
         first_load <= FIRST_LOAD_MAX,

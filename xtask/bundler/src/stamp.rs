@@ -6,18 +6,17 @@
 
 use std::{
     fs,
-    hash::{DefaultHasher, Hasher as _},
+    hash::{DefaultHasher, Hash as _, Hasher as _},
     path::{Path, PathBuf},
 };
 
 use anyhow::{Context as _, Result};
+use slotscope_site::BUILD_PLACEHOLDER;
 
 use crate::pack;
 
-/// The placeholder for the folder's name in HTML pages.
-const BUILD_PLACEHOLDER: &str = "BUILD";
-/// The main page and its service worker, which are outside the build's folder.
-pub const ENTRY_FILES: [&str; 2] = ["index.html", "worker.js"];
+/// The service worker, which is outside the build's folder.
+const WORKER: &str = "worker.js";
 
 /// The folder of the class pages.
 pub const CLASS_DIR: &str = "class";
@@ -25,11 +24,8 @@ pub const CLASS_DIR: &str = "class";
 const CLASS_PAGES: [&str; 3] = ["index", "teach", "notes"];
 
 /// Renames `files` after its digest, and writes the pages and the service worker from `web` into `dist`.
-pub fn stamp(web: &Path, dist: &Path, files: &Path) -> Result<()> {
-    let [page, worker] = ENTRY_FILES.map(|name| {
-        fs::read_to_string(web.join(name)).with_context(|| format!("cannot read web/{name}"))
-    });
-    let (page, worker) = (page?, worker?);
+pub fn stamp(web: &Path, dist: &Path, files: &Path, pages: &[(String, String)]) -> Result<()> {
+    let worker = fs::read_to_string(web.join(WORKER)).context("cannot read web/worker.js")?;
     let mut paths = Vec::new();
     pack::list(files, &mut paths)?;
     paths.sort();
@@ -41,14 +37,21 @@ pub fn stamp(web: &Path, dist: &Path, files: &Path) -> Result<()> {
         hasher.write(&fs::read(&path)?);
         names.push(name);
     }
-    hasher.write(page.as_bytes());
+    pages.hash(&mut hasher);
     hasher.write(worker.as_bytes());
     let build = format!("build-{:016x}", hasher.finish());
     fs::rename(files, dist.join(&build)).context("cannot name the folder of the build")?;
-    fs::write(dist.join(ENTRY_FILES[0]), page.replace(BUILD_PLACEHOLDER, &build))?;
+    for (name, html) in pages {
+        let path = dist.join(name);
+        path.parent().map(fs::create_dir_all).transpose()?;
+        fs::write(path, html.replace(BUILD_PLACEHOLDER, &build))?;
+    }
+    let folders = pages.iter().filter_map(|(name, _)| name.strip_suffix("index.html"));
+    let folders = serde_json::to_string(&Vec::from_iter(folders.filter(|it| !it.is_empty())))?;
     let names = serde_json::to_string(&names)?;
-    let worker = format!("const BUILD = \"{build}\", FILES = {names};\n{worker}");
-    fs::write(dist.join(ENTRY_FILES[1]), worker).context("cannot write the worker")?;
+    let worker =
+        format!("const BUILD = \"{build}\", FILES = {names}, PAGES = {folders};\n{worker}");
+    fs::write(dist.join(WORKER), worker).context("cannot write the worker")?;
     write_class_pages(&web.join(CLASS_DIR), &dist.join(CLASS_DIR), &build)
         .context("cannot write the class pages")
 }
@@ -85,14 +88,15 @@ mod tests {
         let dir = tempfile::tempdir().unwrap();
         let [web, dist] = ["web", "dist"].map(|name| dir.path().join(name));
         fs::create_dir(&web).unwrap();
-        fs::write(web.join("index.html"), "<link href=\"BUILD/a.css\">").unwrap();
+        let pages = ["index.html", "en/index.html"]
+            .map(|name| (name.into(), "<link href=\"__BUILD__/a.css\">".into()));
         fs::write(web.join("worker.js"), "keep(FILES)").unwrap();
         fs::create_dir(web.join(CLASS_DIR)).unwrap();
-        fs::write(web.join("class/page.html"), "../BUILD/a.css PAGE_NAME").unwrap();
+        fs::write(web.join("class/page.html"), "../__BUILD__/a.css PAGE_NAME").unwrap();
         fs::create_dir_all(dist.join("new/lessons")).unwrap();
         fs::write(dist.join("new/a.css"), "a").unwrap();
         fs::write(dist.join("new/lessons/01.en"), lesson).unwrap();
-        stamp(&web, &dist, &dist.join("new")).unwrap();
+        stamp(&web, &dist, &dist.join("new"), &pages).unwrap();
         let page = fs::read_to_string(dist.join("index.html")).unwrap();
         let build = page.split(['"', '/']).nth(1).unwrap().to_owned();
         let class = fs::read_to_string(dist.join("class/index.html")).unwrap();
@@ -105,7 +109,9 @@ mod tests {
     fn page_and_worker_name_the_folder_of_their_build() {
         let (build, page, worker) = build_bundle("one");
         assert_eq!(page, format!("<link href=\"{build}/a.css\">"));
-        let first = format!("const BUILD = \"{build}\", FILES = [\"a.css\",\"lessons/01.en\"];\n");
+        let first = format!(
+            "const BUILD = \"{build}\", FILES = [\"a.css\",\"lessons/01.en\"], PAGES = [\"en/\"];\n"
+        );
         assert_eq!(worker, format!("{first}keep(FILES)"));
     }
 

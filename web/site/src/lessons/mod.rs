@@ -94,7 +94,9 @@ mod tests {
         for folder in Folder::built_in() {
             let story = Drill::load(&folder, &Variant::default(), Lang::En).unwrap().story;
             assert!(text.contains(&render(with_code(&story.alert))), "{}", folder.id);
-            for spoiler in story.hints.iter().chain([&story.title]) {
+            // A title that the alert's own context quotes is no secret.
+            let is_secret = !story.context.iter().any(|line| line.contains(&story.title));
+            for spoiler in story.hints.iter().chain(is_secret.then_some(&story.title)) {
                 assert!(!text.contains(&render(with_code(spoiler))), "{spoiler}");
             }
         }
