@@ -71,6 +71,7 @@ fn answer(site: &Site, answer: &Answer) -> Vec<Entry> {
     let further = answer.sections.iter().filter(|it| it.id == "more").flat_map(|it| &it.cases);
     entries.extend(further.map(|case| Entry {
         note: t!(site.messages, "search-note-answer"),
+        errors: case.blocks.iter().flat_map(Block::texts).flat_map(quoted_errors).collect(),
         ..Entry::new(
             "question",
             answer.path() + "#more",
@@ -191,7 +192,9 @@ fn main_pages(site: &Site) -> Result<Vec<Entry>> {
 /// Code that begins with a word in capitals and continues as a sentence, such as `NOAUTH Authentication required`.
 fn quoted_errors(text: &Text) -> Vec<String> {
     let is_error = |(first, rest): (&str, &str)| {
-        first.chars().all(char::is_uppercase) && rest.contains(char::is_lowercase)
+        first.trim_matches(['[', ']']).chars().all(char::is_uppercase)
+            && rest.contains(char::is_lowercase)
+            && rest.contains(' ')
     };
     let code = text.iter().filter(|span| matches!(span, Span::Code { .. })).map(Span::text);
     code.filter(|it| it.split_once(' ').is_some_and(is_error)).map(String::from).collect()
