@@ -61,3 +61,12 @@ text-versions = Differences by version
 text-read-first = Read first
 text-drill = Drill { $n }
 text-drills-title = Redis Cluster on-call drills
+
+# For the filter of situations. The words of a row find each other.
+situations-synonyms =
+    replica slave
+    server node
+    failover promotion
+    dead dies killed crash
+    resharding migration
+    vote election

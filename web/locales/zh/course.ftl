@@ -61,3 +61,11 @@ text-versions = 版本差异
 text-read-first = 建议先学
 text-drill = 演练 { $n }
 text-drills-title = Redis 集群值班演练
+
+situations-synonyms =
+    从节点 副本 从库
+    主节点 主库
+    故障转移 主从切换 接管 接替
+    宕机 杀掉 停了 挂了
+    重新分片 槽迁移 迁槽
+    投票 选举

@@ -73,13 +73,18 @@ pub(super) fn situations(cx: ViewContext<'_>) -> Html {
     }
 }
 
-/// The names of a situation's topic and lesson, which have the terms that people filter by.
+/// The names of a situation's topic and lesson, and synonyms of its words: what people filter by.
 fn labels(cx: ViewContext<'_>, situation: &Situation) -> String {
     let topic =
         situation.topic.as_ref().map(|id| t!(cx.messages, &format!("situations-by-topic-{id}")));
     let lesson =
         cx.page.course_map.iter().find(|(entry, _)| situation.lesson.as_ref() == Some(&entry.id));
-    format!("{} {}", topic.unwrap_or_default(), lesson.map_or("", |(entry, _)| &entry.title))
+    let names =
+        format!("{} {}", topic.unwrap_or_default(), lesson.map_or("", |(entry, _)| &entry.title));
+    let text = format!("{names} {} {}", situation.title, situation.story).to_lowercase();
+    let synonyms = t!(cx.messages, "situations-synonyms");
+    let used = synonyms.lines().filter(|row| row.split(' ').any(|word| text.contains(word)));
+    used.chain([names.as_str()]).collect::<Vec<_>>().join(" ")
 }
 
 fn word_field(cx: ViewContext<'_>, filter: &Filter) -> Html {
