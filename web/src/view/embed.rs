@@ -38,7 +38,10 @@ fn figure_narration(cx: ViewContext<'_>, figure: &AnswerRun) -> Html {
     let exchange = figure.exchanges.iter().rfind(|exchange| exchange.at <= now);
     html! {
         <>
-            if frame.is_some() { <p class="figure-question">{ &figure.title }</p> }
+            <p class="figure-context">
+                { t!(cx.messages, "n-seconds", n = now.as_millis() / 1000) }
+                if frame.is_some() { <span>{ " · " }{ &figure.title }</span> }
+            </p>
             <p class="say" data-testid="now">{ sentence(cx, frame.map_or(&figure.title, |frame| &frame.caption)) }</p>
             if let Some(exchange) = exchange {
                 <pre class="site-terminal" tabindex="0">{ format!("{}> {}\n{}", exchange.port, exchange.command, exchange.reply) }</pre>
