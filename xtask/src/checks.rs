@@ -243,6 +243,8 @@ fn clippy() -> Result<()> {
     run::run(run::cargo().args(["clippy", "--quiet", "--workspace", "--all-targets"]).args([
         "--features",
         run::FEATURE,
+        "--features",
+        "slotscope-bundler/cards",
         "--",
         "-D",
         "warnings",
