@@ -41,9 +41,9 @@ pub(super) fn JoinForm(props: &JoinFormProps) -> Html {
         });
         move || drop(listener)
     });
-    let track = |input: &NodeRef, text: &UseStateHandle<String>| {
-        let (input, text) = (input.clone(), text.setter());
-        move |_: InputEvent| text.set(input_value(&input))
+    let track = |text: &UseStateHandle<String>| {
+        let text = text.setter();
+        move |event: InputEvent| text.set(platform::value_of_input(&event))
     };
     let onsubmit = props.on_join.reform({
         let (code, name) = (code.clone(), name.clone());
@@ -65,7 +65,7 @@ pub(super) fn JoinForm(props: &JoinFormProps) -> Html {
             <label>
                 <span>{ tr!(lang, "join-code") }</span>
                 <input
-                    ref={&code} value={(*code_text).clone()} oninput={track(&code, &code_text)}
+                    ref={&code} value={(*code_text).clone()} oninput={track(&code_text)}
                     name="code" data-testid="class-letters" maxlength={CODE_LEN.to_string()} required=true
                     autocomplete="off" autocapitalize="characters" spellcheck="false"
                 />
@@ -73,7 +73,7 @@ pub(super) fn JoinForm(props: &JoinFormProps) -> Html {
             <label>
                 <span>{ tr!(lang, "join-name") }</span>
                 <input
-                    ref={&name} value={(*name_text).clone()} oninput={track(&name, &name_text)}
+                    ref={&name} value={(*name_text).clone()} oninput={track(&name_text)}
                     name="name" data-testid="class-name" maxlength={MAX_NAME_CHARS.to_string()}
                     autocomplete="off" placeholder={tr!(lang, "join-name-hint")}
                 />
