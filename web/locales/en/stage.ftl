@@ -1,0 +1,192 @@
+# The picture of the cluster.
+
+and = ;{" "}
+epoch = epoch
+stage = Picture of the cluster
+stage-nodes = Servers of the cluster
+violation = Something happened that must never happen. This is a bug in Slotscope: { $what }
+lid = cluster_state:fail, not serving clients
+see-again = See it again
+leader = leader
+half-sentinel = Sentinel
+half-cluster = Cluster
+all-keys = all keys · { $port }
+application-of = application, slot { $slot }
+your-program = your program
+your-servers = Your servers
+done-by = commands used
+process = process
+process-dead = process dead
+operating-system = operating system
+answer-lines = (the whole table)
+slot-map-of-it = its slot map
+id-of = ‹ID of { $port }›
+ms = ms
+bytes = bytes
+bus-port = bus
+closed = closed
+keys-unit =
+    { $n ->
+        [one] key
+       *[other] keys
+    }
+version = version
+suspects = suspects { $ports }
+gave-up = considers { $ports } down
+heard-of = round
+deaf = hears nothing
+to-all = all
+rule-off = An experiment: one rule is changed here
+rule-as-valkey = An experiment: as real Valkey 9.1 does it
+test-cluster = A test cluster, not yours
+cut-one-way = cut: { $from } → { $to }
+in-full = Open in Slotscope
+files-diagram = Diagram of the messages
+list = ,{" "}
+like-beside = Side by side with
+twins = One cluster, two versions. Whatever you do is done to both.
+watch-for = Watch{" "}
+wall-summary = The outage lasted { $seconds } s. Writes lost: { $lost }.
+silence-nobody = Nothing listens on its port.
+silence-late = It does not answer: it is frozen, or it cannot be reached.
+
+eyes-god = What is really going on
+eyes-together = What all servers say together
+eyes-title = Whose view? (E)
+
+seen-not = unknown
+seen-running = seems up, but is not
+seen-down = seems down, but is up
+seen-master = mistaken for a master
+seen-replica = mistaken for a replica
+seen-ago = last heard { $seconds } s ago
+seen-suspected = suspected, but up
+
+banner-uncovered = { $n } slots have no owner
+banner-all = cluster_state:fail on every server: clients are not served
+banner-minority = No majority of masters is left: no server accepts commands
+banner-some = cluster_state:fail on { $n } of { $of } running servers
+
+node-master = { $shard } { $port }: master
+node-replica = { $shard } { $port }: replica of { $master }
+node-replica-lost = { $port }: replica of an unknown master
+node-empty = { $port }: master without slots, so no vote
+node-epoch = current epoch { $epoch }
+node-link-up = link up, offset { $offset }, { $gap } bytes behind
+
+caption-stopped = stopped
+caption-frozen = frozen
+caption-lid = not serving
+caption-pfail = PFAIL: suspected by { $n } of { $of } masters, { $needed } needed
+caption-fail = { $n ->
+    [one] FAIL, known to 1 server
+   *[other] FAIL, known to { $n } servers
+  }
+caption-outside = not in the cluster
+caption-empty = no slots
+caption-silent = no answer
+
+move-copies = sends a copy
+move-hides = hidden copy
+move-pauses = all writes wait
+move-granted = go-ahead sent
+
+app-errors = { $n ->
+    [one] 1 error
+   *[other] { $n } errors
+  }
+app-lost = { $n } lost
+app-slowest = max { $ms } ms
+app-slowest-seconds = max { $seconds } s
+
+machine-of = machine of { $port }
+machine-on = its machine is on
+machine-off = no power
+
+knows-port = knows port { $port }
+knows = knows { $ports }
+knows-not = does not know { $port }
+
+drawn-about = From { $from } s to { $to } s. Time runs from top to bottom and is not to scale. Made with Slotscope.
+drawn-copies = copies { $port }
+drawn-owns = owns slots
+drawn-owns-none = owns none
+drawn-later = { $seconds } s later
+drawn-takes = it takes { $slots } slots, with epoch { $epoch }
+drawn-others = {" "}(and others)
+drawn-yes = yes
+drawn-no = no
+drawn-idle = Not shown: { $n } heartbeats that caused none of this.
+drawn-less = {" "}Left out to save space: { $servers } servers, { $moments } minor events.
+drawn-master = master
+
+compare-end = Stop comparing
+compare-same = So far, both runs are the same.
+compare-counts = { $errors ->
+    [one] 1 error
+   *[other] { $errors } errors
+  } in { $seconds } s, { $lost } lost
+compare-two = Two clusters side by side, starting when the first server of each one died.
+compare-both = Both runs are the same until { $seconds } s. Then, in one: { $a }. In the other: { $b }.
+compare-one = Both runs are the same until { $seconds } s. Then, in only one of them: { $what }.
+compare-since = Both are the same until { $seconds } s.
+compare-rule = With the rule: { $what }.
+compare-no-rule = Without it: { $what }.
+compare-answer = { $port } answers { $command } with { $text }
+
+purpose-no-vote-rights = Why: if replicas voted too, a small group that is cut off from most masters could elect a master of its own.
+purpose-no-vote-epoch = Why: a replica that missed two elections could win with outdated knowledge.
+purpose-no-last-vote-epoch = Why: with two votes from one master, two replicas could both have a majority, and both take over.
+purpose-no-vote-replica = Why: a master that was just replaced might not know yet who owns its slots now. It must not win them back in an election.
+purpose-no-vote-master-known = Why: a voter that does not know the master can tell neither whether it is down nor which slots it owned.
+purpose-no-vote-master-failed = Why: a master that works must not be replaced. A failed write can be repeated, but data that only that master has would be lost.
+purpose-no-vote-pause = Why: the first replica has just taken over, and not every server has heard about it. A second change would only confuse them.
+purpose-no-vote-claims = Why: a replica that does not know that a slot has moved would take it back, with old data.
+purpose-no-quorum = Why: if one vote were enough, each side of a broken network could have its own master for the same slots.
+purpose-no-count-rights = Why: the replica that counts the votes and the masters that give them must agree on who has a vote. A master without slots has none.
+purpose-no-count-epoch = Why: a late vote belongs to an election that is over. If it counted, a replica could win that no majority has chosen.
+purpose-no-election-epoch = Why: the epoch tells elections apart. In an old epoch, each master has already voted.
+purpose-no-barrier = Why: a server that dies right after its vote must not forget it, and vote again.
+purpose-no-claim-epoch = Why: an old master comes back with old news. It must not take the slots back from its successor.
+purpose-no-claim-importing = Why: some keys of the slot are here already. If the slot went to another server now, nobody would find them.
+purpose-no-claim-given-up = Why: otherwise no master with a lower config epoch could ever take a slot that its owner has given up.
+purpose-no-follow = Why: this way, the old master is useful again. It copies the new one and can replace it next time.
+purpose-no-grandmaster = Why: a replica can replace only the master that it copies. So that master must own slots.
+purpose-no-clean-slots = Why: if the slot comes back one day, old values would be there again, as if nothing had happened since.
+purpose-no-update = Why: a master that was cut off would keep accepting writes for slots that it no longer owns. Those writes would be lost.
+purpose-no-update-epoch = Why: a message can arrive late. A server that believes an old one forgets who owns the slot now.
+purpose-no-epoch-adopted = Why: a replica asks for votes in the epoch after the highest that it knows. If it has missed some, it gets no vote.
+purpose-no-config-epoch-adopted = Why: a server that does not remember the number of a claim cannot tell later whether another claim is newer.
+purpose-no-collision = Why: with equal numbers nobody can tell who owns the slots, and the servers never agree.
+purpose-no-collision-order = Why: if both changed their number, the two new ones could be equal again.
+purpose-no-bump-once = Why: the number only tells which claim is newer. Once it is the highest, it is good for any number of slots.
+
+attach-title = This page can show a real, running cluster.
+attach-how = Run this in a terminal, with the address of any node of your cluster. The page opens again and shows that cluster. Slotscope never changes anything in it.
+attach-of = The cluster of { $at }
+attach-lost = No news for { $seconds } s. You see the last known state.
+attach-again = The page keeps trying. If the program has stopped, start it again:
+attach-missing = { $port } does not answer, but still owns its slots.
+attach-nobody = No node answers.
+attach-silent = { $port } has not answered for { $seconds } s.
+attach-never = { $port } cannot be reached from here.
+attach-ago = { $seconds } s ago
+attach-by-hand = This page only watches. To see a failover, try it in the lab:
+attach-copy = Rebuild it in the lab
+
+live-joined = { $who } joined the cluster.
+live-silent = { $who } no longer answers.
+live-suspected = { $who } is suspected by { $by } (PFAIL).
+live-failed = A majority agrees: { $who } is down (FAIL).
+live-closed = The cluster has stopped serving clients.
+live-took = { $who } took over the slots of { $of }, with config epoch { $n }.
+live-slots = { $who } owns { $n } slots now.
+live-move-began = { $who } began an atomic migration to { $of } (slots: { $n }).
+live-move-done = { $who } finished an atomic migration to { $of } (slots: { $n }).
+live-move-failed = The atomic migration from { $who } to { $of } failed. CLUSTER GETSLOTMIGRATIONS on { $who } says why.
+live-move-cancelled = The atomic migration from { $who } to { $of } was canceled.
+live-opened = The cluster is serving clients again.
+live-answers = { $who } answers again.
+live-follows = { $who } is a replica of { $of } now.
+live-forgiven = No server considers { $who } down any more.
+live-left = { $who } has left the cluster.
