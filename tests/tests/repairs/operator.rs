@@ -162,8 +162,15 @@ impl Operator<'_> {
     }
 
     fn take_once(&mut self, step: &Step, is_patient: bool) -> bool {
+        // A server starts saves of its own, for example for a replica's full sync.
+        let advice = step.check.as_ref().and_then(|check| check.otherwise.as_ref());
+        let waits_for_save = advice.is_some_and(|it| it.contains("Wait for a save"));
         let mut attempt = || {
-            let output: String = step.commands.iter().map(|line| self.run(line, step)).collect();
+            let output = wait_for("the running save ends", PATIENCE, || {
+                let output: String = step.commands.iter().map(|it| self.run(it, step)).collect();
+                let is_saving = output.contains("Background save already in progress");
+                (!(waits_for_save && is_saving)).then_some(output)
+            });
             step.check.as_ref().is_none_or(|check| self.holds(check, &output))
         };
         if is_patient && step.check.as_ref().is_some_and(|check| check.is_awaited) {
