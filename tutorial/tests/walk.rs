@@ -50,6 +50,7 @@ fn every_lesson_can_be_walked() {
         let began = Instant::now();
         let lesson = Rc::new(lesson);
         check_structure(&lesson, &ids, &mut problems);
+        tasks::feedback::check_texts(&lesson, &mut problems);
         // All languages have the same runs; `lessons.rs` checks that.
         let stops = if lang == "en" {
             walk(&lesson, &mut problems)
@@ -284,6 +285,9 @@ fn tasks(player: &mut Player, problems: &mut Problems, every_answer: bool) -> us
             problems.add(player.lesson(), &screen, problem);
         }
     }
+    if every_answer {
+        tasks::feedback::check_verdicts(player, problems);
+    }
     let mut stops = 0;
     for (at, button) in
         screen.buttons.iter().enumerate().filter(|(_, button)| button.task.is_some())
@@ -373,7 +377,7 @@ fn check_text(player: &Player, problems: &mut Problems) {
     let stop = player.current_stop();
     let (lesson, screen) = (player.lesson(), player.screen(stop));
     let visible = texts(screen, stop.content);
-    // Only one `if:` sentence is visible at a time, so each has its own limit.
+    // Only one verdict is visible at a time, so each has its own limit.
     let outcomes = || visible.iter().copied().flatten().filter(|span| tasks::is_outcome(span));
     let without_outcomes = |text: &Text| -> Text {
         text.iter().filter(|span| !tasks::is_outcome(span)).cloned().collect()
@@ -390,6 +394,9 @@ fn check_text(player: &Player, problems: &mut Problems) {
     let terms = visible.iter().flat_map(|text| text.iter());
     if terms.filter(|span| matches!(span, Span::Term { .. })).count() > 1 {
         problems.add(lesson, screen, "two new words at once");
+    }
+    if let Some(problem) = tasks::feedback::disagreement(player) {
+        problems.add(lesson, screen, problem);
     }
     check_ports(player, stop, &visible, problems);
 }

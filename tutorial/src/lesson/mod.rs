@@ -5,6 +5,7 @@
 //! [`crate::Player`] runs the world from stop to stop, and predicates over the run answer each question. The page and
 //! the test that plays every screen use the same player.
 
+pub mod code_page;
 mod command_lines;
 pub mod compat;
 pub mod embedded;
@@ -15,6 +16,8 @@ pub(crate) mod plan;
 pub(crate) mod player;
 pub(crate) mod runner;
 pub(crate) mod situation;
+mod verdict;
 pub mod worksheet;
 
 pub use situation::SituationKind;
+pub use verdict::{TaskState, Verdict, VerdictSentence};

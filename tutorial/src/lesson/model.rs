@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use crate::{
-    action::BEGIN_AGAIN,
+    action::{BEGIN_AGAIN, Inputs, fill_placeholders},
     course,
     lesson::plan::{Highlight, Layer, Scene, ScreenPlan, Segment},
     text::Text,
@@ -84,6 +84,8 @@ pub struct Screen {
     pub caption: Text,
     /// Commands to show, one a line.
     pub command: Vec<String>,
+    /// Client programs, which take the place of the stage.
+    pub code: Option<super::code_page::CodePage>,
     /// A timeline of the run's events.
     pub timeline: Vec<TimelineMoment>,
     /// A quiz and an optional second one, which follows a wrong answer; or the facts of a `sort`
@@ -194,6 +196,20 @@ impl ActionButton {
         self.actions.iter().any(|action| action.starts_with("kill"))
     }
 
+    /// The ports of the servers that the button kills, freezes or sends commands to. `None` if it
+    /// also does something that needs no running server.
+    #[must_use]
+    pub fn target_ports(&self, inputs: &Inputs) -> Option<Vec<u16>> {
+        let port = |line: &String| match fill_placeholders(line, inputs)
+            .split_whitespace()
+            .collect::<Vec<_>>()[..]
+        {
+            ["kill" | "freeze" | "command", port, ..] => port.parse().ok(),
+            _ => None,
+        };
+        self.actions.iter().filter(|line| !line.starts_with("wait ")).map(port).collect()
+    }
+
     /// Whether the button resets the scene. Such a button is never the main one.
     #[must_use]
     pub fn is_reset(&self) -> bool {
@@ -263,6 +279,14 @@ pub struct Check {
 }
 
 impl Screen {
+    /// Whether the reader answers or acts on this screen, and sees the result without leaving it.
+    #[must_use]
+    pub fn is_interactive(&self) -> bool {
+        self.plan.is_free_play
+            || self.quizzes.iter().any(|quiz| !quiz.explanation.is_empty())
+            || self.buttons.iter().any(|button| button.task.is_some())
+    }
+
     /// The screen's id, then the ids of the screens that it replaces.
     fn ids(&self) -> Vec<String> {
         core::iter::once(&self.id).chain(&self.plan.former_ids).cloned().collect()

@@ -152,6 +152,10 @@ pub enum Layer {
     Seats(u8),
     /// Every application, and how long each of its writes took.
     Waits,
+    /// The calculation from a key to its slot and owner, in place of the servers.
+    Formula,
+    /// How long each master still waits for this server before it suspects it.
+    Countdown(u16),
 }
 
 impl Layer {
@@ -190,6 +194,7 @@ impl Layer {
             ("version", Self::Version),
             ("shell", Self::Shell),
             ("waits", Self::Waits),
+            ("formula", Self::Formula),
         ];
         match text.split_once(':') {
             Some(("values", key)) if !key.is_empty() => Some(Self::Values(key.into())),
@@ -203,6 +208,7 @@ impl Layer {
                 Some(Self::Between(from.parse().ok()?, to.parse().ok()?))
             }
             Some(("age", port)) => port.parse().ok().map(Self::Age),
+            Some(("countdown", port)) => port.parse().ok().map(Self::Countdown),
             Some(("knows", port)) => port.parse().ok().map(Self::Knows),
             Some(("believes", port)) => port.parse().ok().map(Self::Believes),
             Some(("key", key)) if !key.is_empty() => Some(Self::Key(key.into())),

@@ -3,14 +3,20 @@
 //! `attempts.txt` lists the attempts. Each starts from the state after playing the lesson up to the
 //! task.
 
+pub(crate) mod feedback;
+
 use std::{fs, path::Path, rc::Rc};
 
-use slotscope_tutorial::{Check, Lesson, Player, Press, ScreenPresses, Span, load_dir, plain_text};
+use slotscope_tutorial::{
+    ActionButton, Check, Lesson, Player, Press, ScreenPresses, Span,
+    lesson::{TaskState, VerdictSentence},
+    load_dir, plain_text,
+};
 
 /// A sequence of button presses, and its expected result.
 struct Attempt<'a> {
     /// `done`, `open` (not done), `refused` (open, and the last button has no tick), or `missed`
-    /// (the page says that the task can no longer be done).
+    /// (the verdict is that the attempt failed).
     outcome: &'a str,
     presses: &'a str,
     /// Text that the screen must contain afterwards, with this run's values.
@@ -58,9 +64,10 @@ fn check_attempts(lesson: &Lesson, screen: &str, attempts: &[Attempt<'_>]) -> Ve
     let check = start.screen(start.current_stop()).checks[0].clone();
     let mut problems = Vec::new();
     let mut unreached = outcomes(&start);
-    if outcome(&start, &check) != "open" || !explanation(&start).is_empty() {
+    if outcome(&start, &check) != "open" {
         problems.push("it is decided before the first press".to_owned());
     }
+    unreached.retain(|span| !explanation(&start).contains(span));
     for attempt in attempts {
         let mut player = start.clone();
         press(&mut player, attempt.presses);
@@ -75,8 +82,13 @@ fn check_attempts(lesson: &Lesson, screen: &str, attempts: &[Attempt<'_>]) -> Ve
         if actual != attempt.outcome || !visible.contains(attempt.expected_text) || !is_explained {
             problems.push(format!("{}: {actual}, and the screen says: {visible}", attempt.presses));
         }
+        problems
+            .extend(feedback::disagreement(&player).map(|it| format!("{}: {it}", attempt.presses)));
         if attempt.outcome != "done" {
-            press(&mut player, "Start over");
+            let buttons = &start.screen(start.current_stop()).buttons;
+            if let Some(reset) = buttons.iter().position(ActionButton::is_reset) {
+                player.press(&Press::Button(reset, Vec::new())).unwrap();
+            }
             press(&mut player, attempts[0].presses);
             if outcome(&player, &check) != "done" {
                 problems.push(format!("{}: starting over does not help", attempt.presses));
@@ -87,9 +99,9 @@ fn check_attempts(lesson: &Lesson, screen: &str, attempts: &[Attempt<'_>]) -> Ve
     problems
 }
 
-/// Whether a span is an `if:` sentence, which explains an outcome.
+/// Whether a span is a verdict, which explains an outcome.
 pub(super) fn is_outcome(span: &Span) -> bool {
-    matches!(span, Span::Run { ask, .. } if ask.starts_with("if:"))
+    VerdictSentence::from_span(span).is_some()
 }
 
 fn outcomes(player: &Player) -> Vec<&Span> {
@@ -102,7 +114,7 @@ fn outcomes(player: &Player) -> Vec<&Span> {
         .collect()
 }
 
-/// The `if:` sentences that are visible now.
+/// The verdicts that are visible now.
 fn explanation(player: &Player) -> Vec<&Span> {
     outcomes(player).into_iter().filter(|span| !visible_text(player, span).is_empty()).collect()
 }
@@ -134,7 +146,7 @@ fn press(player: &mut Player, presses: &str) {
 fn outcome(player: &Player, check: &Check) -> &'static str {
     if player.ticks().contains(&check.id) {
         "done"
-    } else if player.report(&check.id).unwrap().is_missed() {
+    } else if player.current_stop().verdict.state == TaskState::Failed {
         "missed"
     } else if matches!(player.presses().last(), Some(Press::Button(at, _))
         if player.current_stop().animation_ms > 0 && !player.current_stop().ticked_buttons.contains(at))

@@ -1,6 +1,6 @@
 //! Renders formatted text on a static page. Terms and version facts link to the reference pages.
 
-use slotscope_tutorial::Span;
+use slotscope_tutorial::{Span, lesson::VerdictSentence};
 use slotscope_web::model::Links;
 use yew::prelude::*;
 
@@ -12,7 +12,7 @@ fn span(span: &Span, links: &Links) -> Html {
     let text = span.text().to_owned();
     match span {
         // Such a sentence comments on what the reader has just done.
-        Span::Run { ask, .. } if ask.starts_with("if:") => Html::default(),
+        _ if VerdictSentence::from_span(span).is_some() => Html::default(),
         Span::Text { .. } | Span::Run { .. } => text.into(),
         Span::Code { .. } => html! { <code>{ text }</code> },
         Span::Emphasis { .. } => html! { <b>{ text }</b> },

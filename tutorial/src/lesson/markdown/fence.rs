@@ -40,6 +40,14 @@ pub(super) fn parse(
                 if kind == "while" { &mut screen.caption } else { &mut screen.simplifications };
             *field = spans;
         }
+        "code" => {
+            let reason = |row: &Row<'_>| match row.key {
+                "reason" => row.text(),
+                _ => Err(row.unknown_key("reason")),
+            };
+            screen.code.get_or_insert_default().reasons =
+                rows()?.iter().map(reason).collect::<Result<_, _>>()?;
+        }
         "times" => screen.timeline.extend(parse_timeline(&rows()?, first_line)?),
         "gate" => screen.quizzes.push(parse_quiz(&rows()?, first_line, plan)?),
         "sort" => screen.quizzes.extend(parse_sort(&rows()?, first_line, lang)?),

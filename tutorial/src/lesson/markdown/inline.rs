@@ -56,7 +56,10 @@ impl SpanBuilder {
             Event::Code(content) => match &mut self.open {
                 None => self.finished.push(Span::Code { text: content.into_string() }),
                 Some((OpenSpan::Link(to), open))
-                    if to.starts_with("term:") || to.starts_with("fact:") =>
+                    if matches!(
+                        to.split_once(':'),
+                        Some(("term" | "fact" | "if" | "passed" | "failed", _))
+                    ) =>
                 {
                     open.push_str(&content);
                 }
@@ -126,7 +129,7 @@ fn finish_span(kind: OpenSpan, text: &str, lang: &str) -> Result<Span, Cause> {
     }
     let (first, rest) = to.split_once(':').unwrap_or((&to, ""));
     let ask = match first {
-        "if" => {
+        "if" | "passed" | "failed" => {
             rest.split(';')
                 .try_for_each(|condition| super::validate_predicate(condition.trim()).map(drop))?;
             return Ok(Span::Run { text, ask: to });

@@ -5,7 +5,7 @@ use slotscope_core::{sim::World, time::Instant};
 use super::*;
 use crate::{
     action::LessonAction,
-    lesson::model::LinkTarget,
+    lesson::{TaskState, model::LinkTarget, player::Press},
     predicate::{Query, WorldState},
     text::Span,
 };
@@ -198,4 +198,47 @@ fn a_fact_link_has_a_line_for_each_version() {
     assert_eq!((id.as_str(), text.as_str()), ("forget", "all of them"));
     assert!(lines[0].starts_with("Redis before 7.2: "), "{lines:?}");
     assert_rejected("Tell [all](fact:none).\n", 10, "no fact `none`");
+}
+
+/// The verdict after pressing buttons of a task: 0 passes it, 1 fails it, and 2 resets it.
+fn verdict_after(sentences: &str, buttons: &[usize]) -> (TaskState, Option<String>) {
+    let body = format!(
+        "{sentences}\n\nStop the replica.\n\n\
+        ```do\nlabel: Replica\naction: kill 7001\nuntil: 1s\n```\n\n\
+        ```do\nlabel: Master\naction: kill 7000\nuntil: 1s\n```\n\n\
+        ```do\nlabel: Reset\naction: begin-again\n```\n\n\
+        ```check\nid: stop\nwords: Only 7001 is down.\noptional: yes\n\
+        clause: T: saw kill{{7001}}\nclause: T: never kill{{7000}}\n```\n"
+    );
+    let mut player = Player::open(parse_screen(&body).unwrap().into()).unwrap();
+    for button in buttons {
+        player.press(&Press::Button(*button, Vec::new())).unwrap();
+    }
+    let stop = player.current_stop();
+    (stop.verdict.state, player.screen(stop).explain(stop.verdict).map(|it| it.text.to_owned()))
+}
+
+#[test]
+fn the_first_matching_verdict_is_shown_and_a_pass_lasts_until_the_reset() {
+    let text =
+        "[No](<failed:T: saw kill{7000}>) [Yes](<passed:T: saw kill>) [Go](<if:T: never kill>)";
+    for (buttons, state, sentence) in [
+        (&[][..], TaskState::Open, "Go"),
+        (&[1], TaskState::Failed, "No"),
+        (&[0, 1], TaskState::Passed, "Yes"),
+        (&[0, 2], TaskState::Open, "Go"),
+        (&[1, 2, 0], TaskState::Passed, "Yes"),
+    ] {
+        assert_eq!(verdict_after(text, buttons), (state, Some(sentence.into())), "{buttons:?}");
+    }
+}
+
+#[test]
+fn the_check_decides_where_verdicts_are_missing_or_wrong() {
+    assert_eq!(verdict_after("", &[0]), (TaskState::Passed, None));
+    assert_eq!(
+        verdict_after("[Down](<if:T: saw kill>)", &[1]),
+        (TaskState::Failed, Some("Down".into()))
+    );
+    assert_eq!(verdict_after("[Yes](<passed:T: saw kill>)", &[1]), (TaskState::Failed, None));
 }

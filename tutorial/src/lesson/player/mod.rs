@@ -5,6 +5,7 @@
 //! and the page then animates that segment at its own speed. Runs are deterministic, so the list of
 //! presses is all that has to be saved.
 
+mod attempt;
 mod error;
 mod history;
 mod run;
@@ -29,12 +30,13 @@ use self::{
     text::queries,
 };
 use crate::{
-    action::{BEGIN_AGAIN, Inputs},
+    action::Inputs,
     lesson::{
         command_lines,
         model::{Lesson, Quiz, Screen},
         plan::{Scene, Segment},
         runner::{CheckReport, CheckRunner, CheckState},
+        verdict::Verdict,
     },
     predicate::Query,
     text::Text,
@@ -106,6 +108,8 @@ pub struct Stop {
     pub ticked_buttons: Vec<usize>,
     /// The shell commands that are equivalent to the press.
     pub shell_lines: Vec<String>,
+    /// How the attempt at the screen's task stands.
+    pub verdict: Verdict,
     /// Each query in the text, with its value at this stop.
     values: Vec<(String, String)>,
 }
@@ -188,6 +192,7 @@ impl Player {
             is_missorted: false,
             ticked_buttons: Vec::new(),
             shell_lines: Vec::new(),
+            verdict: Verdict::default(),
             values: Vec::new(),
         });
         Ok(player)
@@ -458,39 +463,6 @@ impl Player {
         Ok(())
     }
 
-    fn run_task(
-        &mut self,
-        button: usize,
-        actions: &[String],
-        inputs: &Inputs,
-        segment: &Segment,
-    ) -> Result<(), PlayerError> {
-        let mut stop = self.current_stop().clone();
-        stop.shell_lines.clear();
-        stop.run = stop.screen_run;
-        if actions.iter().any(|action| action == BEGIN_AGAIN) {
-            let scene = self.runs[stop.screen_run].scene;
-            self.runs.push(Run::open(scene, &self.lesson.scenes[scene])?);
-            stop.run = self.runs.len() - 1;
-            stop.screen_run = stop.run;
-            stop.at = self.runs[stop.run].world.now();
-            (stop.from, stop.animation_ms) = (stop.at, 0);
-            stop.ticked_buttons.clear();
-            self.push_stop(stop);
-            return Ok(());
-        }
-        let outcome = self.run_segment(&mut stop, actions, inputs, segment)?;
-        // In an open-ended task, a tick on a rejected command would wrongly suggest progress.
-        let is_refused =
-            self.screen(&stop).checks.iter().any(|check| check.optional && !check.album)
-                && self.runs[stop.run].holds(r#"T: saw Answer{text:"ERR"}"#, &outcome)?;
-        if !is_refused && !stop.ticked_buttons.contains(&button) {
-            stop.ticked_buttons.push(button);
-        }
-        self.push_stop(stop);
-        Ok(())
-    }
-
     fn advance(&mut self, actions: &[String], inputs: &Inputs) -> Result<(), PlayerError> {
         if matches!(self.current_stop().content, StopContent::Asked(_)) {
             return Err(PlayerError::QuizOpen);
@@ -574,7 +546,6 @@ impl Player {
                 Some((query, value))
             })
             .collect();
-        text::hide_unmet_sentences(screen, &run.world, &mut stop.values);
         if !matches!(stop.content, StopContent::Asked(_)) {
             let reached = screen.checks.iter().filter(|check| check.clauses.is_empty());
             self.ticks.extend(reached.map(|check| check.id.clone()));
@@ -582,6 +553,11 @@ impl Player {
         let world = run.world.fork();
         self.stops.push(stop);
         self.observe(&world);
+        let verdict = self.judge_current_stop(&world);
+        if let Some(stop) = self.stops.last_mut() {
+            stop.verdict = verdict;
+            text::hide_other_verdicts(&self.lesson.screens[stop.screen], stop);
+        }
     }
 }
 

@@ -16,7 +16,7 @@ use super::PlayerError;
 use crate::{
     action::{self, Inputs, LessonAction, Until},
     lesson::plan::{ClientSetup, Scene, Segment},
-    predicate::{EventLog, Predicate, Watcher, run_until},
+    predicate::{EventLog, Mode, Predicate, Watcher, run_until},
 };
 
 /// A stop must be reached within this much simulated time; otherwise the lesson has a bug.
@@ -137,7 +137,7 @@ impl Run {
 
     /// Whether a predicate holds now. It only sees the events since the press.
     pub(super) fn holds(&self, condition: &str, outcome: &Outcome) -> Result<bool, PlayerError> {
-        Ok(Watcher::new(Predicate::parse(condition)?, outcome.since).evaluate(&self.world).holds())
+        Ok(watch(condition, outcome.since)?(&self.world))
     }
 
     fn apply_line(&mut self, line: &str, inputs: &Inputs, since: u64) -> Result<(), PlayerError> {
@@ -192,8 +192,7 @@ impl Run {
 
     /// Runs to the first instant at which the predicate holds. Returns false on timeout.
     fn run_until_holds(&mut self, condition: &str, since: u64) -> Result<bool, PlayerError> {
-        let mut watcher = Watcher::new(Predicate::parse(condition)?, since);
-        Ok(run_until(&mut self.world, STOP_TIMEOUT_MS, |world| watcher.evaluate(world).holds()))
+        Ok(run_until(&mut self.world, STOP_TIMEOUT_MS, watch(condition, since)?))
     }
 
     /// Runs until every command has its reply. Returns false on timeout.
@@ -209,5 +208,13 @@ impl Run {
 
 /// Whether a predicate holds in the world's current state.
 pub(super) fn holds(condition: &str, world: &World) -> Result<bool, PlayerError> {
-    Ok(Watcher::new(Predicate::parse(condition)?, 0).evaluate(world).holds())
+    Ok(watch(condition, 0)?(world))
+}
+
+/// A function that tests a predicate on the events from record `since` on. `never` negates it.
+fn watch(condition: &str, since: u64) -> Result<impl FnMut(&World) -> bool, PlayerError> {
+    let predicate = Predicate::parse(condition)?;
+    let is_negated = matches!(predicate.mode, Mode::Never { .. });
+    let mut watcher = Watcher::new(predicate, since);
+    Ok(move |world: &World| watcher.evaluate(world).holds() != is_negated)
 }

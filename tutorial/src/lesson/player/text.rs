@@ -2,12 +2,13 @@
 
 use std::collections::BTreeSet;
 
-use slotscope_core::sim::World;
-
-use super::{Player, Press, StopContent, run::holds};
+use super::{Player, Press, Stop, StopContent};
 use crate::{
     action::Inputs,
-    lesson::model::{ActionButton, Screen},
+    lesson::{
+        model::{ActionButton, Screen},
+        verdict::VerdictSentence,
+    },
     text::{Span, Text},
 };
 
@@ -108,22 +109,15 @@ pub(super) fn queries(screen: &Screen, content: StopContent) -> BTreeSet<String>
     all
 }
 
-/// Hides all `if:` sentences except the first whose conditions all hold.
-pub(super) fn hide_unmet_sentences(
-    screen: &Screen,
-    world: &World,
-    values: &mut Vec<(String, String)>,
-) {
-    let mut has_match = false;
-    for span in screen.paragraphs.iter().flatten() {
-        let Span::Run { ask, .. } = span else { continue };
-        let Some(all) = ask.strip_prefix("if:") else { continue };
-        if !has_match
-            && all.split(';').all(|condition| matches!(holds(condition.trim(), world), Ok(true)))
+/// Gives an empty value to all verdict sentences except the one that matches at a stop.
+pub(super) fn hide_other_verdicts(screen: &Screen, stop: &mut Stop) {
+    let spans = screen.paragraphs.iter().flatten();
+    for (index, span) in spans.filter(|span| VerdictSentence::from_span(span).is_some()).enumerate()
+    {
+        if let Span::Run { ask, .. } = span
+            && stop.verdict.sentence != Some(index)
         {
-            has_match = true;
-        } else {
-            values.push((ask.clone(), String::new()));
+            stop.values.push((ask.clone(), String::new()));
         }
     }
 }
