@@ -267,11 +267,11 @@ fn a_replay_translates_commands_or_explains_why_it_cannot() {
         play("02", conda_servers::redis_8(), "redis-cli -p 7002 CLUSTER SETSLOT 15997 STABLE\n"),
     ];
     let [translated, refused, stranded] = runs.each_mut().map(Run::finish);
-    assert!(translated.contains("In the simulation: Quiet night"), "{translated}");
+    assert!(translated.contains("In the simulation: Resolved"), "{translated}");
     let (real, simulated) = translated.split_once(&MESSAGES.text("real-simulated-times")).unwrap();
     assert!(real.contains("config set primaryauth ''`"), "{translated}");
     assert!(simulated.contains("config set masterauth ''`: Without it"), "{translated}");
-    assert!(refused.contains("do not understand this line: `redis-cli"), "{refused}");
+    assert!(refused.contains("do not support this command: `redis-cli"), "{refused}");
     assert!(!refused.contains("In the simulation") && !refused.contains("?run="), "{refused}");
     assert!(verdict_section(&stranded).starts_with(&Verdict::Lost.label(MESSAGES)), "{stranded}");
     assert!(verdict_section(&stranded).contains("keys are orphaned on"), "{stranded}");
@@ -303,7 +303,7 @@ fn the_good_runs_keep_every_key_on_redis_8_and_the_blind_restart_does_not() {
             "{printed}"
         );
     }
-    assert!(verdict_section(&blind).contains("confirmed writes are gone"), "{blind}");
+    assert!(verdict_section(&blind).contains("acknowledged writes were lost"), "{blind}");
 }
 
 #[test]
@@ -403,7 +403,7 @@ fn at_a_terminal_ctrl_c_ends_a_command_and_not_the_drill() {
     let mut session = Command::new("setsid");
     session.arg("--ctty").arg(paths::slotscope());
     let mut terminal = Terminal::open(&mut fixture.drill(session, "05"), TIMEOUT);
-    terminal.await_text("may be hit again");
+    terminal.await_text("test your repair");
     terminal.await_text("00:0");
     let mut answers = |line: &str, expected: &str| {
         terminal.await_text(" $ ");

@@ -73,7 +73,7 @@ fn wiping_the_last_copy_is_harmful_and_recovering_it_is_not() {
 fn a_slow_repair_is_not_reported_as_harmful() {
     let debrief = full_debrief(session_after("08", &["sleep 2m", "start 7002"]));
     assert!(matches!(debrief.outcome.judgement.flaws[..], [Flaw::TooManyErrors(_)]));
-    assert!(debrief.remarks()[0].starts_with("Nothing that you typed did harm"));
+    assert!(debrief.remarks()[0].starts_with("None of your commands did harm"));
     assert!(debrief.idle_outcome.unwrap().findings.failing.is_some());
 }
 

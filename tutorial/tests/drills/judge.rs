@@ -25,7 +25,8 @@ fn a_repeated_command_has_one_shared_effect() {
     let [first, unrelated, second] = &debrief.effects[..] else { panic!("{:?}", debrief.effects) };
     assert!(first.lost < -800 && second.lost == first.lost, "{:?}", debrief.effects);
     assert!(
-        describe(first).ends_with("together with the line at 00:01:20, which can do the same job")
+        describe(first)
+            .ends_with("together with the command at 00:01:20, which can do the same job")
     );
     assert_eq!(second.substitutes, [debrief.session.entries()[0].at]);
     assert_eq!(describe(unrelated), "made no difference");
@@ -86,7 +87,7 @@ fn each_stopped_last_replica_is_reported_and_attributed() {
 #[test]
 fn a_gamble_is_reported_with_its_odds_for_each_cause() {
     let debrief = full_debrief(session_after("12", &[BUMP, TIMEOUT]));
-    assert_eq!(debrief.headline(), "Quiet night, but it was a gamble");
+    assert_eq!(debrief.headline(), "Resolved (depended on luck)");
     let odds = debrief.gamble_remarks().join("\n");
     assert!(odds.contains("of 12 runs") && odds.contains("0 of 6 with another one"), "{odds}");
     assert!(debrief.post_mortem(None).contains(&debrief.gamble_remarks()[0]));

@@ -1,8 +1,8 @@
 ### The debrief and the post-mortem.
 
-only-time = Nothing that you typed did harm. The errors came from the time that passed.
-gamble = This was a gamble. Replayed with other node IDs and timing, the same lines end this well in { $won } of { $runs } runs. At worst they lose { $n } confirmed writes.
-gamble-causes = By cause behind this alert: { $odds }.
+only-time = None of your commands did harm. The writes failed while the fault was not yet repaired.
+gamble = This result depended on luck. With other node IDs and timing, the same commands do this well in { $won } of { $runs } runs. At worst, they lose { $n } acknowledged writes.
+gamble-causes = Results for each possible cause of this alert: { $odds }.
 gamble-this-cause = { $won } of { $runs } with yours
 gamble-other-cause = { $won } of { $runs } with another one
 with-hints =
@@ -13,7 +13,7 @@ with-hints =
 with-stage = You looked at the picture of the cluster.
 you = You
 you-since = You, since the alert
-good-run = A good run
+good-run = Model solution
 doing-nothing = Doing nothing
 second-fault = A second fault, to test your repair
 no-errors = no failed writes
@@ -28,11 +28,11 @@ none-lost = none lost
 n-lost = { $n } lost
 n-stale =
     { $n ->
-        [one] 1 outdated answer
-       *[other] { $n } outdated answers
+        [one] 1 stale read
+       *[other] { $n } stale reads
     }
 stays-down = writes keep failing
-but-alerts-again = but it will ring again
+but-alerts-again = but the alert will fire again
 errors-more = { $n } more errors
 errors-fewer = { $n } fewer errors
 lost-more =
@@ -51,19 +51,19 @@ spared = Without it: { $what }
 no-effect = made no difference
 effect-shared-with =
     { $n ->
-        [one] together with the line at { $times }, which can do the same job
-       *[other] together with the lines at { $times }, which can do the same job
+        [one] together with the command at { $times }, which can do the same job
+       *[other] together with the commands at { $times }, which can do the same job
     }
 pair = { $name }: { $what }
 head-time = Timeline
-head-felt = What users felt
+head-felt = Impact on users
 head-cause = Cause
-head-repair = What helps
+head-repair = How to fix it
 head-procedures = Before you do this on real servers
 read-procedure = { $title }: `slotscope repairs { $id }`
 procedures-how = These procedures say what to check first, and what can be lost.
-head-prices = What each line did
-prices-how = Each price is the difference to your run without that line. Lines that need each other share the praise and the blame. Lines that can replace each other are left out together.
+head-prices = What each command did
+prices-how = To measure a command's effect, your run is replayed without it. Commands that depend on each other each show their combined effect. Commands that can replace each other are left out together.
 waited = Waited { $n } s
 asked = Asked a colleague
 looked = Looked at the picture

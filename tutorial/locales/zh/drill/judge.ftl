@@ -1,15 +1,15 @@
 ### Verdicts and flaws.
 
-verdict-quiet = 一夜安稳
-verdict-holds = 服务正常，但有代价
+verdict-quiet = 已解决
+verdict-holds = 服务正常，但有不足
 verdict-lost = 丢了本可保住的数据
-verdict-rings = 告警还会再来
-verdict-gamble = { $verdict }，但这是在赌
+verdict-rings = 告警还会触发
+verdict-gamble = { $verdict }（有运气成分）
 flawless = 集群在提供服务，已确认的写入一次也没丢。
 loss-kept-down = 集群在提供服务，损失控制在 { $n } 条已确认的写入。
-flaw-failing = 写入还在失败：`{ $name }`
+flaw-failing = 写入仍然失败：`{ $name }`
 flaw-uncovered = 有 { $n } 个槽没有正在运行的主节点。
-flaw-open = { $n } 号槽还停在迁移的半路上。
+flaw-open = { $n } 号槽的迁移还没有完成。
 flaw-not-restarted = 还没有重启：{ $ports }。
 flaw-differs = { $ports } 的 `{ $name }` 和其他服务器不一样。
 flaw-unwritten = 新的 `{ $name }` 没有写进 { $ports } 的配置文件，一重启就会变回旧值。
@@ -23,7 +23,7 @@ flaw-no-link = 从节点 { $n } 和主节点的链路不通。
 flaw-stopped = { $n } 可以启动，却没有运行。
 flaw-last-replica = { $replica } 没有运行，而它是 { $master } 最后一个从节点。{ $master } 这时宕机，就没有节点能接管。
 flaw-orphaned = { $port } 上遗留了 { $n } 个键：它们的槽不归 { $port }，客户端找不到这些键。
-flaw-job-stopped = 定时任务 `{ $name }` 停了，可它是不能少的。
-flaw-late = 你离开后又有 { $n } 次写入失败，之后才平静下来。
+flaw-job-stopped = 定时任务 `{ $name }` 已停止，但业务需要它。
+flaw-late = 关闭告警后，又有 { $n } 次写入失败，之后才恢复正常。
 flaw-slow = { $n } 次写入失败，其中很多本可以避免。
-flaw-unseen = 你没看就关了告警。这次没事，是运气。
+flaw-unseen = 你没有检查集群就关闭了告警。这次恰好没有问题。

@@ -4,14 +4,14 @@ list-real = 真实进程
 list-simulated = 模拟
 list-programs = 真实进程默认是 Slotscope 自带的服务器，也可以用 `--program redis-server` 换成你自己的。加上 `--simulated`，任何演练都改为模拟。
 lacks-unix = 在真实进程上演练需要 Unix shell，所以在 Windows 上改为模拟。
-lacks-network = 这个演练需要的网络条件，同一台机器上的进程给不了，所以改为模拟。
-lacks-disk = 这个演练需要的磁盘条件，同一台机器上的进程给不了，所以改为模拟。
+lacks-network = 本机进程无法重现这个演练的网络故障，所以改为模拟。
+lacks-disk = 本机进程无法重现这个演练的磁盘故障，所以改为模拟。
 needs-simulator = 这个演练的计划里有些事只有模拟才能做到，所以改为模拟。
 real-starting = 正在 { $folder } 中启动服务器（{ $program }）。这个文件夹会在结束时删除。
 real-alert-in = 集群已在运行。告警大约 { $n } 秒后到来；按 Ctrl-C 结束演练。
 how-real =
     这是你自己的 shell，服务器也是真实的：你思考时，提示符里的时钟照样在走。输入 `help` 查看工具，`hint` 问同事，`wait 1m` 快进。
-    觉得可以回去睡觉了，就输入 `repaired` 或 `exit`。之后集群会被继续观察，同样的事可能再来一次。
+    修复完成后，输入 `repaired` 或 `exit`。之后会继续观察集群，还可能再注入一次故障来检验。
 help-real =
     查看：
       app                                  应用在最近 10 秒看到了什么
@@ -40,9 +40,9 @@ real-removed = 服务器已经清除。
 real-replay = 以下内容来自模拟：把你通过演练工具输入的命令，按大致相同的时间重放一遍。手动修改的文件和其他程序不在其中。
 real-replayed = 模拟中的结果：{ $verdict }
 real-simulated-times = 这里的时间和数字来自对你的命令的模拟，不是真实服务器上的。模拟中每行至少占用 5 秒。
-replay-unknown-command = 这次不评估每一行的作用。评估要靠模拟的服务器，它们的行为接近 Redis 7.0，不支持这一行：`{ $line }`
-replay-too-long = 这次不评估每一行的作用。评估要靠模拟，而这次演练的命令太多或者时间太长，无法完整重放。
-replay-differs = 这次不评估每一行的作用。评估要靠模拟的服务器，它们的行为接近 Redis 7.0，同样的命令在那里得到了不同的结果。原因可能是版本不同、手动改过文件、用了别的程序，或者时序不同。请以上面的结论为准。
+replay-unknown-command = 这次不评估每条命令的作用。评估要靠模拟的服务器，它们的行为接近 Redis 7.0，不支持这一行：`{ $line }`
+replay-too-long = 这次不评估每条命令的作用。评估要靠模拟，而这次演练的命令太多或者时间太长，无法完整重放。
+replay-differs = 这次不评估每条命令的作用。评估要靠模拟的服务器，它们的行为接近 Redis 7.0，同样的命令在那里得到了不同的结果。原因可能是版本不同、手动改过文件、用了别的程序，或者时序不同。请以上面的结论为准。
 real-interrupted = 演练被中断，它的服务器已经停止。
 real-port-airplay = 端口 { $port } 已被占用（在 Mac 上通常是「隔空播放接收器」），所以什么都没有启动。可以用 `--port { $other }` 换一组端口，或者用 `--simulated` 模拟
 real-port-taken = 端口 { $port } 已被占用，所以什么都没有启动。可以用 `--port { $other }` 换一组端口，或者用 `--simulated` 模拟

@@ -114,13 +114,13 @@ fn identical_runs_are_kept_and_judged_for_each_student() {
     ] {
         state.hand_in(key, request!({ "run": run })).unwrap();
     }
-    state.set_verdict(&request!({ "run": good, "verdict": "Quiet night" })).unwrap();
-    state.set_verdict(&request!({ "run": trap, "verdict": "It holds" })).unwrap();
+    state.set_verdict(&request!({ "run": good, "verdict": "Resolved" })).unwrap();
+    state.set_verdict(&request!({ "run": trap, "verdict": "Avoidable data loss" })).unwrap();
     assert_eq!(
         state.results(Lang::En),
         "\u{feff}Number,Name,Questions answered,Runs handed in,Drill 0: verdicts,Drill 8: verdicts\r\n\
-         1,s0,0,2,,It holds → Quiet night\r\n\
-         2,s1,0,1,,Quiet night\r\n\
+         1,s0,0,2,,Avoidable data loss → Resolved\r\n\
+         2,s1,0,1,,Resolved\r\n\
          3,s2,0,1,not judged,\r\n"
     );
 }
