@@ -2,7 +2,7 @@
 
 action-kill = { $port } 宕机。
 action-restart = { $port } 重新启动。
-action-freeze = { $port } 卡住了。
+action-freeze = { $port } 挂起。
 action-thaw = { $port } 恢复运行。
 action-disk-full = { $port } 的磁盘写满了。
 action-disk-free = { $port } 的磁盘腾出了空间。

@@ -10,7 +10,7 @@ const SAMPLES: [(&str, &str, &[&str], &str); 15] = [
     ("l02", "serving.down/not-shown", &["host1 stopped serving clients"], "[88]"),
     ("l03", "serving.down/rejected", &["NOAUTH", "masterauth"], "2025"),
     ("l04", "failover.several/no-trigger", &["redis-4 and redis-5 became masters."], "redis-1"),
-    ("l05", "failover.voted/not-shown", &["In election 7 it has"], "stdout"),
+    ("l05", "failover.voted/not-shown", &["vote again in epoch 7"], "stdout"),
     ("l06", "failover.begun/not-shown", &["has begun an election", ": 16."], "I0521"),
     ("l07", "quiet.cluster/done", &["this server answers clients"], "\\"),
     ("l08", "serving.down/not-shown", &["stopped serving clients"], "\u{feff}"),
@@ -23,7 +23,7 @@ const SAMPLES: [(&str, &str, &[&str], &str); 15] = [
     ),
     ("l11", "start.nodes-conf/line", &["rejected the message", "connected 0-5460"], "newer one"),
     ("l12", "save.failing/not-shown", &["NOAUTH", "LOADING", "could not load it"], "took over"),
-    ("l13", "slots/permission", &["not allowed to run select"], "copy everything"),
+    ("l13", "slots/permission", &["not allowed to run select"], "needs a full sync"),
     ("l14", "serving.down/not-shown", &["stopped serving clients"], "pid="),
     ("l15", "failover.no-votes/voters", &["masters that own slots"], "too many masters"),
 ];

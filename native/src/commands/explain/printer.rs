@@ -275,7 +275,7 @@ mod tests {
             "4 lines, 3 different messages",
             "08:35:09.174 Cluster state changed: fail",
             "08:34:51.240 2× MASTER",
-            "Not known here",
+            "Unrecognised lines",
             "08:35:10.174 Nobody knows this",
             " 7  Failure detection: PFAIL and FAIL (failure-detection)",
         ];

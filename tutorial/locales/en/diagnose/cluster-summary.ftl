@@ -1,8 +1,8 @@
 ### Remarks about a pasted CLUSTER NODES, in the page and in a terminal.
 
-summary-view-of = The text has { $n } answers. This is the view of { $who }, from line { $line }.
-summary-view-at = The text has { $n } answers. This is the one from line { $line }.
-summary-differs = The answer from line { $line } disagrees about { $who }: paste it alone to see that view.
+summary-view-of = The text has { $n } outputs. This is the view of { $who }, from line { $line }.
+summary-view-at = The text has { $n } outputs. This is the one from line { $line }.
+summary-differs = The output from line { $line } disagrees about { $who }: paste it alone to see that view.
 summary-old-ids = Old node IDs without an address or slots are left out ({ $n }).
 summary-handshakes = Servers that are still in handshake are left out ({ $n }).
 summary-unknown-master = { $who } is left out: it is a replica, and this server doesn't know its master.
@@ -16,4 +16,4 @@ summary-no-replicas = { $n } masters have no working replica, { $who } among the
 
 summary-unreadable-line = Line { $line } cannot be read. Paste the complete output of one server again. ({ $error })
 summary-no-master = The master of { $who } (line { $line }) is not in this text. Paste all lines of the output.
-summary-too-large = The simulation holds at most { $n } servers, from at most 1 MB of text. This is more.
+summary-too-large = The simulation holds at most { $n } servers, from at most 1 MB of text. This text exceeds that limit.

@@ -30,11 +30,11 @@ incident-shutdown =
 
 incident-isolated =
     .story = This is your cluster, rebuilt from the logs. At second { $seconds }, the Lab isolates { $who }.
-    .known = { $who } was running, but could not reach the others. They missed it at { $time }.
+    .known = { $who } was running, but could not reach the others. They noticed at { $time }.
 
 incident-frozen =
     .story = This is your cluster, rebuilt from the logs. At second { $seconds }, the Lab freezes { $who }.
-    .guessed = { $who } froze. The logs only show that it was silent at { $time }: the network or its machine may also have failed.
+    .guessed = { $who } froze. The logs only show that it did not answer at { $time }: the network or its machine may also have failed.
 
 incident-manual-failover =
     .story = This is your cluster, rebuilt from the logs. At second { $seconds }, the Lab tells { $who } to take over.
@@ -45,7 +45,7 @@ incident-manual-failover =
 
 incident-returned = { $who } was back after { $seconds } s.
 incident-promoted = { $who } became a master. The first sign is at { $time }.
-incident-other-may-win = All replicas have the same data here, so another one than { $who } may win.
+incident-other-may-win = All replicas have the same data here, so a replica other than { $who } may win.
 incident-no-promotion = No line shows that a replica took over. If one does here, something was different in your cluster.
 incident-timeout = The node timeout is { $ms } ms, because the others took { $seconds } s to agree on the failure.
 incident-timeout-default = The node timeout is { $ms } ms, the default. The logs do not show it.
@@ -54,7 +54,7 @@ incident-more-in-logs = The logs have more failures or failovers than this one: 
 
 ## Suggested experiments
 
-incident-try-anything = What would have gone differently? Change something first. The rest still happens.
+incident-try-anything = What could have changed the result? Change something before the failure. The logged events still happen.
 incident-try-shorter-timeout = Would a shorter node timeout have helped? Try it under Settings, before the failure.
 incident-try-longer-timeout = Would a longer node timeout have avoided this? Try it under Settings, before the failure.
 incident-try-manual-failover = Would a manual failover have helped? Let { $who } take over before the failure.

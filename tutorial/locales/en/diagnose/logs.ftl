@@ -16,7 +16,7 @@ status-stopped = this server is not running. For the rest of the cluster, paste 
 status-unknown = they do not show the state. For that, paste CLUSTER NODES or INFO replication.
 status-sentinel-master = the master does not answer the sentinels.
 status-not-running = a server is not running.
-status-running = every server in these lines has started, and has logged no end.
+status-running = every server in these lines has started, and none has logged a shutdown.
 status-no-writes = a master cannot save its data, and by default then rejects writes (MISCONF).
 
 ## Outages
@@ -39,7 +39,7 @@ entry-start-aof = started and loaded the append only file
 entry-no-start = failed to start
 entry-shutdown = shut down
 entry-crash = crashed
-entry-killed = had ended without a shutdown by now
+entry-killed = had stopped before this, without a clean shutdown
 entry-failed = marked { $who } as down (FAIL)
 entry-cleared = reached { $who } again
 entry-address = found { $who } at a new address, { $addr }
@@ -76,8 +76,8 @@ unnamed-numbered = Server { $n }
 
 answer-ended = { $what } (Later lines show that this ended.)
 answer-if-again = Nothing now. If it happens again: { $advice }
-answer-unknown-error = But look at this line, which is not known here and seems to report a failure.
-answer-system-error = The line quotes an error of the system.
+answer-unknown-error = But look at this line, which Slotscope does not recognise and which seems to report a failure.
+answer-system-error = The line quotes an operating system error.
 
 ## Answers when no rule matches. A known error has its own explanation, so fallback-other has no .what.
 
@@ -86,16 +86,16 @@ fallback-other =
     .advice = Read the errors below, and add the logs of the other servers from the same minutes.
 
 fallback-unknown =
-    .what = These lines come from a server, but none of them is known here.
+    .what = These lines come from a server, but Slotscope does not recognise any of them.
     .why = They may come from a module, or from a version that words them differently.
     .advice = Add the lines before and after them.
 
 fallback-alarming =
-    .what = This line seems to report a failure, but it is not known here.
-    .why = The lines that are known show no cause.
+    .what = This line seems to report a failure, but Slotscope does not recognise it.
+    .why = The recognised lines show no cause.
     .advice = Search for its words together with the server's version, and add the lines before and after it.
 
 fallback-routine =
-    .what = The lines that are known here show no failure.
+    .what = The recognised lines show no failure.
     .why = They are steps of normal work, or advice about settings.
     .advice = If something went wrong, look at any unknown lines below, and add the logs of the other servers from that time.

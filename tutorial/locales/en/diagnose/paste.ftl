@@ -14,7 +14,7 @@ paste-partial = Part of the output is missing, so missing slots and replicas are
 paste-left-out = The table lists only servers that are marked. Servers that are not listed: { $n }.
 paste-too-many-nodes = This text lists more than { $n } nodes, which is the limit. Paste the output of one server, or CLUSTER INFO.
 paste-log-is-older = The log ends in a worse state than the pasted output shows. If the output is newer, the trouble is over, and the log's repairs are not needed.
-paste-saved-file = A nodes.conf shows the cluster as it was when the file was last saved. For the present, paste CLUSTER NODES.
+paste-saved-file = A nodes.conf shows the cluster as it was when the file was last saved. For the current state, paste CLUSTER NODES.
 
 ## The table of servers
 

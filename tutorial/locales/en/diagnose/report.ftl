@@ -24,14 +24,14 @@ label-prefix = { $label }:{ " " }
 heading-problem = What went wrong
 heading-change = What changed
 heading-routine = What else happened
-heading-unknown = Not known here
+heading-unknown = Unrecognised lines
 
 ## Input that is rejected
 
-refusal-too-large = This is more than 1 GB of log, which is the limit: cut out the hours around the trouble, for example with tail or grep.
+refusal-too-large = This is more than 1 GB of log, which is the limit: extract the hours around the incident, for example with tail or grep.
 refusal-compressed = This file is compressed: unpack it first, for example with zcat or unzip.
 refusal-not-text = This is binary data, not text. Give the server's log, or the output of a command.
-refusal-not-a-log = This is none of the texts that can be read here: a log of Redis, Valkey or KeyDB; the output of CLUSTER NODES, CLUSTER INFO, CLUSTER SHARDS, CLUSTER SLOTS, INFO or redis-cli --cluster; a cluster's error message; or an error of Jedis, Lettuce, Redisson, ioredis, node-redis, redis-py, go-redis or StackExchange.Redis.
+refusal-not-a-log = Slotscope does not recognise this text. It can read a log of Redis, Valkey or KeyDB; the output of CLUSTER NODES, CLUSTER INFO, CLUSTER SHARDS, CLUSTER SLOTS, INFO or redis-cli --cluster; a cluster's error message; or an error of Jedis, Lettuce, Redisson, ioredis, node-redis, redis-py, go-redis or StackExchange.Redis.
 
 ## Lists of servers
 

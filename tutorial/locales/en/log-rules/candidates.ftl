@@ -5,7 +5,7 @@ candidate-out-of-memory =
     .check = "dmesg -T | grep -i kill" names it; "kubectl describe pod" says OOMKilled.
 
 candidate-sigkill =
-    .why = A person, a probe or a service manager killed it.
+    .why = An operator, a probe or a service manager killed it.
     .check = "journalctl -u" with its unit, or "kubectl get events", has an entry at that time.
 
 candidate-reboot =

@@ -1,7 +1,7 @@
 ### Why a finding happened. The advice of a cause is shown after the finding's own.
 
 cause-signal =
-    .why = { $who } was told to shut down by { $signal } from outside: from systemd, Docker, Kubernetes or a person. The log cannot show from which.
+    .why = { $who } was told to shut down by { $signal } from outside: from systemd, Docker, Kubernetes or an administrator. The log cannot show from which.
 
 cause-shutdown =
     .why = { $who } was told to shut down. A client sent SHUTDOWN, unless a line about a signal was cut out.
@@ -53,7 +53,7 @@ cause-fork =
     .advice = Afterwards, remove what held it up, or raise cluster-node-timeout above the longest pause.
 
 cause-paused =
-    .why = { $who } was paused: the same process wrote nothing while the others missed it, and then went on. A server that is only cut off would have logged that.
+    .why = { $who } was paused: the same process wrote nothing while the others got no answer from it, and then resumed. A server that is only cut off would have logged that.
     .advice = Afterwards, remove what held it up, or raise cluster-node-timeout above the longest pause.
 
 cause-empty-master =
@@ -133,7 +133,7 @@ cause-own-address =
     .why = After a restart it got the address that its master had before. The master is not at fault, and a failover would not help.
 
 cause-swapped =
-    .why = Each has the address that the other had before. On Redis such servers can go on having no address for each other, and no log line says so.
+    .why = Each has the address that the other had before. On Redis such servers can continue to have no address for each other, and no log line says so.
 
 cause-moved =
     .why = It was restarted with its nodes.conf at another address, as a pod is.

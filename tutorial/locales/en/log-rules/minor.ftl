@@ -147,7 +147,7 @@ stop--restarted =
     .advice = Nothing, if that was planned; otherwise ask what runs it: "kubectl describe pod" (a failed liveness probe?), "docker events" or journalctl.
 
 stop--signal =
-    .why = It received { $signal-signal } from outside, from systemd, Docker, Kubernetes or a person; the log cannot show from which.
+    .why = It received { $signal-signal } from outside, from systemd, Docker, Kubernetes or an administrator; the log cannot show from which.
     .advice = If that was not planned, ask what runs it: "kubectl describe pod" (a failed liveness probe?), "docker events" or journalctl.
 
 stop--not-shown =
@@ -166,7 +166,7 @@ service-failed--program =
     .advice = Check that it is installed at that path and is executable.
 
 service-failed--killed =
-    .why = The process was killed with signal 9: by the kernel for lack of memory, by systemd or a container runtime when it did not stop in time, or by a person.
+    .why = The process was killed with signal 9: by the kernel for lack of memory, by systemd or a container runtime when it did not stop in time, or by an administrator.
     .advice = Look in dmesg for an out-of-memory kill, and set maxmemory well below the machine's memory; if it was being stopped, give it more time to save.
 
 service-failed--crashed =
@@ -267,7 +267,7 @@ module--module =
     .advice = Check that the module's version fits the server's, and that the data was not written by a newer one; if you do not need it, remove its loadmodule line.
 
 waiting =
-    .what = A start script keeps waiting, and the lines end before it goes on.
+    .what = A start script keeps waiting, and the lines end before it continues.
 
 waiting--dns =
     .why = DNS does not list this pod under the headless service.

@@ -75,7 +75,7 @@ quiet-started--new-node =
     .advice = If it is meant to be new, join it with redis-cli --cluster create or add-node. If it was a member before, its folder did not survive: follow [repair:rejoin-node], and give it a lasting volume.
 
 quiet-started--one-address =
-    .why = It could not listen at { $error-where } ({ $error-why }), and went on with its other addresses.
+    .why = It could not listen at { $error-where } ({ $error-why }), and continued with its other addresses.
     .advice = Nothing, unless clients need that address; to silence the line, take it out of bind.
 
 quiet-started--pid-file =
@@ -163,7 +163,7 @@ quiet-starting =
     .what = { $writer } is starting, and the lines end before it accepts connections.
 
 quiet-starting--background =
-    .why = It has read its configuration without an error; if nothing follows, it usually goes on in the background (daemonize yes), which ends a container at once.
+    .why = It has read its configuration without an error; if nothing follows, it usually keeps running in the background (daemonize yes), which ends a container at once.
     .advice = In a container, set daemonize no and logfile ""; elsewhere, try "redis-cli ping" and read the file that logfile names.
 
 quiet-starting--warnings =

@@ -23,7 +23,7 @@ copy-password--wrong =
     .advice = First compare DBSIZE on both servers, as in [repair:repair-replication]. Then make masterauth (and masteruser) on the replica match requirepass or the ACL on the master.
 
 copy-password--before-auth =
-    .why = Its first PING is sent before its password, so it is the master's default user that may not run PING; newer versions go on all the same.
+    .why = Its first PING is sent before its password, so it is the master's default user that may not run PING; newer versions continue anyway.
     .advice = First compare DBSIZE on both servers, as in [repair:repair-replication]. Then upgrade the replica, or give the default user +ping on the master; the replica's own user needs +psync +replconf +ping.
 
 copy-password--permission =
@@ -364,7 +364,7 @@ role-promoted--sentinel =
     .advice = The sentinels' logs say why; clients have to ask a sentinel for the new address.
 
 role-promoted--client =
-    .why = A client sent REPLICAOF NO ONE: a person, an operator program, or a sentinel that gave no name; since the later releases of Redis 2.8 the line has its address.
+    .why = A client sent REPLICAOF NO ONE: an administrator, an operator program, or a sentinel that gave no name; since the later releases of Redis 2.8 the line has its address.
     .advice = Make sure that the old master no longer accepts writes; if neither you nor your tools sent this, close the port and set a password.
 
 role-demoted =

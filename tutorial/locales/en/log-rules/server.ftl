@@ -167,7 +167,7 @@ start-data =
 
 start-data--newer =
     .why = The file has the format { $file-v }, which this server cannot read: Redis writes 10 since 7.0, 11 since 7.2, and 12 or more since 7.4, which Valkey rejects by default; Valkey 9 writes 80.
-    .advice = Run the version that wrote the file, or a later one. Do not just remove the file: an empty master empties its replicas. To go on without it, follow [repair:repair-files].
+    .advice = Run the version that wrote the file, or a later one. Do not just remove the file: an empty master empties its replicas. To continue without it, follow [repair:repair-files].
 
 start-data--module =
     .why = The data needs a module or a command that this server does not have.

@@ -11,7 +11,7 @@ slots-doubt =
     .what = { $writer } accepts no writes for the slots that it is handing over.
 
 slots-doubt--no-news =
-    .why = It has allowed the target to take them and has heard nothing since; Slotscope's server waits, where Valkey 9.1 and Redis 8.8 go on and may lose writes.
+    .why = It has allowed the target to take them and has heard nothing since; Slotscope's server waits, where Valkey 9.1 and Redis 8.8 continue and may lose writes.
     .advice = Repair the link to the target, or bring it back with [repair:start-server]; the wait also ends some time after the cluster has declared the target down.
 
 slots-cancelled =

@@ -53,11 +53,11 @@ network-read-timeout =
     .what = A server did not reply in time. The command may still have been executed.
 
 network-closed =
-    .what = The connection was closed from the other side. A command that was on its way may have been executed.
+    .what = The connection was closed from the other side. A command that was already sent may have been executed.
     .advice = Paste the server's log from that minute, and CLUSTER NODES. Repeat only commands that may safely run twice.
 
 node-redis-closed =
-    .what = node-redis lost a connection. A command that was on its way may have been executed.
+    .what = node-redis lost a connection. A command that was already sent may have been executed.
 
 client-closed =
     .what = The application used a client that is not open.

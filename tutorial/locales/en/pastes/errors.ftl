@@ -43,7 +43,7 @@ error-tryagain =
 
 error-loading =
     .what = A server is loading its data, after a start or a full sync, and rejects commands until it has finished.
-    .advice = Let it finish: loading_eta_seconds in INFO persistence says how long it needs. Make sure that no health probe kills it meanwhile, or it begins again.
+    .advice = Let it finish: loading_eta_seconds in INFO persistence says how long it needs. Make sure that no health probe kills it meanwhile, or it starts over.
 
 error-masterdown =
     .status = a replica had no link to its master. For the state now, paste CLUSTER NODES.

@@ -15,7 +15,7 @@ close-slot--mark =
 
 close-slot--migrate =
     .text = Move the keys. With a password, put AUTH and the password before KEYS.
-    .otherwise = BUSYKEY means that a key is on both servers. Read both values (on the target, after ASKING), delete the wrong one, and go on.
+    .otherwise = BUSYKEY means that a key is on both servers. Read both values (on the target, after ASKING), delete the wrong one, and continue.
 
 close-slot--assign =
     .text = Only when no key is left, assign the slot, on the target first.

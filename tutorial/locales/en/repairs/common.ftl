@@ -5,7 +5,7 @@ common--count-files =
 
 common--replica-has-keys =
     .text = The replica must hold keys. One that never synced is empty.
-    .otherwise = Once promoted, it would erase the master's keys when the master returns. Follow [repair:start-server]. Go on only if the master's files are gone for good.
+    .otherwise = Once promoted, it would erase the master's keys when the master returns. Follow [repair:start-server]. Continue only if the master's files are gone for good.
 
 common--copy-master =
     .text = If you can reach the master's files, copy them. The master erases them when it returns as a replica.

@@ -11,7 +11,7 @@ rejoin-node--owns-no-slots =
 
 rejoin-node--compare =
     .text = The server must not hold the only copy of any keys.
-    .otherwise = Go on only if its extra keys are outdated. If the master has lost them, take the snapshot of the next step and restore it on the master with [repair:repair-files], at the price of the master's newer writes.
+    .otherwise = Continue only if its extra keys are outdated. If the master has lost them, take the snapshot of the next step and restore it on the master with [repair:repair-files], at the price of the master's newer writes.
 
 rejoin-node--save =
     .text = Keep a snapshot.

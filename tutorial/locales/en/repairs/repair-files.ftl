@@ -8,7 +8,7 @@ repair-files =
 
 repair-files--replica-has-nothing =
     .text = If it is a master with damaged files, see whether a replica has the keys. That is the better copy.
-    .otherwise = Unless it has taken over, follow [repair:force-failover] (outside a cluster: [repair:keep-last-copy]). Then go on here: the server is a replica now.
+    .otherwise = Unless it has taken over, follow [repair:force-failover] (outside a cluster: [repair:keep-last-copy]). Then continue here: the server is a replica now.
 
 repair-files--stop =
     .text = If you restore a backup, stop the master's replicas (and sentinels), then the master. Otherwise a replica takes over and the backup is erased.

@@ -11,7 +11,7 @@ start-server--copy-files =
 
 start-server--master-has-keys =
     .text = If it was a replica, or its replica has taken over (ROLE says master), a running master must have about as many keys as the files, or more.
-    .otherwise = Go on only if the missing keys have expired or were deleted on purpose. If the master has lost them, a start would erase the last copy: restore it on the master with [repair:repair-files], at the price of the master's newer writes.
+    .otherwise = Continue only if the missing keys have expired or were deleted on purpose. If the master has lost them, a start would erase the last copy: restore it on the master with [repair:repair-files], at the price of the master's newer writes.
 
 start-server--files-have-keys =
     .text = If it was a master and its replica has not taken over, the files must have all its keys. After a crash without an AOF, stop at equal counts too: the snapshot has older values.

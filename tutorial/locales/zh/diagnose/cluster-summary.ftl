@@ -9,11 +9,11 @@ summary-unknown-master = 已略去 { $who }：它是从节点，但这台服务�
 summary-truncated-node = 第 { $line } 行只有后半截，那个节点没有读到。请粘贴完整的输出。
 summary-no-myself = 没有哪一行带 myself，说明这只是输出的一部分。请全部粘贴。
 summary-uncovered = 有 { $n } 个槽没有节点负责。如果你的集群是正常的，那就是少粘贴了几行。
-summary-no-replica = { $who } 没有可用的从节点：它一停，就没有节点能接替。
-summary-no-replicas = 包括 { $who } 在内，有 { $n } 个主节点没有可用的从节点：其中任何一个停了，都没有节点能接替。
+summary-no-replica = { $who } 没有可用的从节点：它一旦宕机，就没有节点能接管。
+summary-no-replicas = 包括 { $who } 在内，有 { $n } 个主节点没有可用的从节点：其中任何一个宕机，都没有节点能接管。
 
 ## Errors
 
-summary-unreadable-line = 第 { $line } 行读不懂。请把一台服务器的输出完整地重新粘贴一遍。原文：{ $error }
+summary-unreadable-line = 第 { $line } 行无法解析。请把一台服务器的输出完整地重新粘贴一遍。原文：{ $error }
 summary-no-master = { $who }（第 { $line } 行）的主节点不在这段文字里。请把输出的每一行都粘贴过来。
 summary-too-large = 模拟集群最多容纳 { $n } 个节点，文字最多 1 MB，这段文字超过了上限。

@@ -39,7 +39,7 @@ entry-start-aof = 启动，载入了 AOF
 entry-no-start = 启动失败
 entry-shutdown = 关闭
 entry-crash = 崩溃
-entry-killed = 此前已经结束，没有经过关闭
+entry-killed = 此前已异常退出
 entry-failed = 判定 { $who } 已下线（FAIL）
 entry-cleared = 重新联系上 { $who }
 entry-address = 得知 { $who } 的新地址是 { $addr }
@@ -76,7 +76,7 @@ unnamed-numbered = 节点 { $n }
 
 answer-ended = { $what }（之后的日志表明，这个问题已经结束。）
 answer-if-again = 现在不用处理。如果再次发生：{ $advice }
-answer-unknown-error = 不过请看下面这一行：这里不认识它，但它像是在报告故障。
+answer-unknown-error = 不过请看下面这一行：Slotscope 无法识别它，但它像是在报告故障。
 answer-system-error = 这一行引用了系统给出的错误。
 
 ## Answers when no rule matches. A known error has its own explanation, so fallback-other has no .what.

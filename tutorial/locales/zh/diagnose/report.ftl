@@ -24,14 +24,14 @@ label-prefix = { $label }：
 heading-problem = 出了什么问题
 heading-change = 有什么变化
 heading-routine = 其他经过
-heading-unknown = 这里没有解释的行
+heading-unknown = 无法识别的行
 
 ## Input that is rejected
 
 refusal-too-large = 日志超过了 1 GB 的上限，请用 tail 或 grep 截取出问题前后的几个小时。
 refusal-compressed = 这是压缩文件，请先用 zcat 或 unzip 解压。
 refusal-not-text = 这是二进制数据，不是文本。请提供服务器的日志，或者命令的输出。
-refusal-not-a-log = 这段文字不是这里能读的内容，能读的有：Redis、Valkey 或 KeyDB 的日志；CLUSTER NODES、CLUSTER INFO、CLUSTER SHARDS、CLUSTER SLOTS、INFO 或 redis-cli --cluster 的输出；集群返回的错误；Jedis、Lettuce、Redisson、ioredis、node-redis、redis-py、go-redis 或 StackExchange.Redis 的报错。
+refusal-not-a-log = 无法识别这段文字，支持的内容有：Redis、Valkey 或 KeyDB 的日志；CLUSTER NODES、CLUSTER INFO、CLUSTER SHARDS、CLUSTER SLOTS、INFO 或 redis-cli --cluster 的输出；集群返回的错误；Jedis、Lettuce、Redisson、ioredis、node-redis、redis-py、go-redis 或 StackExchange.Redis 的报错。
 
 ## Lists of servers
 

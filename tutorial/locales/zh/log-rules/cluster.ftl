@@ -27,11 +27,11 @@ failover-manual-timeout--behind =
     .advice = 请等 INFO replication 显示链路正常、延迟很小时再试。
 
 failover-manual-timeout--no-answer =
-    .why = 这种切换需要主节点配合，而从节点的日志里没有主节点的回答。
+    .why = 这种切换需要主节点配合，而从节点的日志里没有主节点的响应。
     .advice = 请确认主节点在运行、总线端口连得上。它确实回不来的话，才按[repair:force-failover]操作。
 
 failover-manual-timeout--again =
-    .why = 每一次主节点都暂停了写入，从节点却没有接替；连续失败几次就不是偶然，旧版本在主节点的偏移量为 0 时总会失败。
+    .why = 每一次主节点都暂停了写入，从节点却没有接管；连续失败几次就不是偶然，旧版本在主节点的偏移量为 0 时总会失败。
     .advice = 请查看从节点的日志，看它在等偏移量还是在等投票；主节点从来没有写入过的话，请先写一个键。
 
 failover-manual-timeout--not-shown =
@@ -39,7 +39,7 @@ failover-manual-timeout--not-shown =
     .advice = 请加上从节点和各主节点的日志；再试之前，先看从节点的延迟。
 
 failover-no-votes =
-    .what = { $writer } 请求投票，想接替主节点，但票数不够。
+    .what = { $writer } 请求投票，想接管主节点，但票数不够。
 
 failover-no-votes--master-up =
     .why = 在 { $vote-writer } 看来，那个主节点没有下线，所以不投票。
@@ -55,11 +55,11 @@ failover-no-votes--split =
 
 failover-no-votes--voted-elsewhere =
     .why = 同一轮选举里，主节点已经把票投给了别的从节点，而每个主节点每轮只有一票。
-    .advice = 请等一等：从节点会在新一轮里再次拉票；加上之后的日志，就能看出它有没有当选。
+    .advice = 请等一等：从节点会在新一轮里再次请求投票；加上之后的日志，就能看出它有没有当选。
 
 failover-no-votes--overtaken =
-    .why = 它拉票期间，另一个节点宣布了相同或更高的纪元，所以它放弃了那一轮。
-    .advice = 请等一等：从节点会在新一轮里再次拉票；加上之后的日志，就能看出它有没有当选。
+    .why = 它请求投票期间，另一个节点宣布了相同或更高的纪元，所以它放弃了那一轮。
+    .advice = 请等一等：从节点会在新一轮里再次请求投票；加上之后的日志，就能看出它有没有当选。
 
 failover-no-votes--counted =
     .why = 它需要 { $count-needed } 票，只得到 { $count-have } 票：只有有槽的主节点能投票，已下线的那个仍算在总数里。
@@ -70,7 +70,7 @@ failover-no-votes--voters =
     .advice = 请用 CLUSTER NODES 确认有槽的主节点过半在运行，并且认识这个从节点。缺的主节点请按[repair:start-server]恢复；它们确实回不来的话，才按[repair:takeover]操作。
 
 failover-asked =
-    .what = { $writer } 开始接替主节点；日志到这里还没有结果。
+    .what = { $writer } 开始接管主节点；日志到这里还没有结果。
 
 failover-asked--twice =
     .why = 几秒之内来了两条 CLUSTER FAILOVER，第二条会让切换从头开始；Operator 和关闭前的钩子就可能这样撞在一起。
@@ -81,11 +81,11 @@ failover-asked--manual =
     .advice = 请用 ROLE 确认它已成为主节点；没有的话，原因在之后五秒的日志里。
 
 failover-refused =
-    .what = { $who } 想接替它的主节点，{ $writer } 没有投给它。
+    .what = { $who } 想接管它的主节点，{ $writer } 没有投给它。
 
 failover-refused--master-up =
     .why = 在投票的节点看来，那个主节点没有下线。
-    .advice = 如果要被接替的正是这个节点，说明它有一阵没有回音，请查慢命令和网络；否则请对比各主节点的 CLUSTER NODES。
+    .advice = 如果要被接管的正是这个节点，说明它有一阵没有响应，请查慢命令和网络；否则请对比各主节点的 CLUSTER NODES。
 
 failover-refused--stale-claim =
     .why = 从节点的记录是旧的：它用配置纪元 { $asked } 声称 { $slot } 号槽，而这个主节点已知道 { $owner }。
@@ -111,7 +111,7 @@ serving-down--minority =
     .advice = 请修复网络，包括总线端口（端口加 10000）；或者按[repair:start-server]恢复缺少的主节点。主节点不过半，从节点就无法接管。
 
 serving-down--electing =
-    .why = 有主节点已下线，接替的选举已经开始，但这些行里还没有结果。
+    .why = 有主节点已下线，接管的选举已经开始，但这些行里还没有结果。
     .advice = 请现在查看 CLUSTER INFO；状态仍是 fail 的话，请加上从节点之后的日志。
 
 serving-down--restarted =
@@ -119,11 +119,11 @@ serving-down--restarted =
     .advice = 请把 CLUSTER NODES 和现在的地址对比。不一致的话，请按[repair:meet-nodes]操作；固定地址可以避免这个问题。
 
 serving-down--master-unreachable =
-    .why = 它连不上自己的主节点，日志里也没有选举；过半的主节点认定下线之后，选举才能开始。
+    .why = 它连不上自己的主节点，日志里也没有选举；过半的主节点判定下线之后，选举才能开始。
     .advice = 请用 CLUSTER NODES 确认过半的主节点在所列地址上运行。地址变了的话，请按[repair:meet-nodes]操作。
 
 serving-down--rejected =
-    .why = 日志没有说缺哪个槽或主节点，但能看出主节点不让这个从节点连接（{ $error-why }），而没有数据的从节点不会接替。
+    .why = 日志没有说缺哪个槽或主节点，但能看出主节点不让这个从节点连接（{ $error-why }），而没有数据的从节点不会接管。
     .advice = 请用 CLUSTER NODES 查找已下线的主节点。修改 masterauth 之前，先比较主从两边的 DBSIZE：见[repair:repair-replication]。
 
 serving-down--uncovered =
@@ -135,29 +135,29 @@ serving-down--not-shown =
     .advice = 请粘贴这个节点的 CLUSTER NODES 输出，或者加上其他节点的日志。弄清原因之前，不要做任何改动。
 
 failover-orphan =
-    .what = { $writer } 离开了原来的主节点，改跟 { $who }。
+    .what = { $writer } 离开了原来的主节点，改为复制 { $who }。
 
 failover-orphan--orphaned =
-    .why = 那个主节点已经没有可用的从节点，集群会自动让多余的从节点改跟它（从节点迁移）。
+    .why = 那个主节点已经没有可用的从节点，集群会自动让多余的从节点改为复制它（从节点迁移）。
     .advice = 请查明它的从节点为什么下线。想让从节点不换主节点，可以设置 cluster-allow-replica-migration no（Redis 6.2 起），或调大 cluster-migration-barrier。
 
 failover-voted =
-    .what = 从节点 { $who } 要接替它的主节点，{ $writer } 已经同意。
+    .what = 从节点 { $who } 要接管它的主节点，{ $writer } 已经同意。
 
 failover-voted--not-shown =
     .why = 这些行里看不出是那个主节点下线了，还是有人要求切换。
     .advice = 请查看 { $who } 的日志，里面写着选举因何而起。
 
 failover-begun =
-    .what = { $writer } 发起了选举，想接替主节点；日志到这里还没有结果。
+    .what = { $writer } 发起了选举，想接管主节点；日志到这里还没有结果。
 
 failover-begun--not-shown =
     .why = 这些行里看不出是主节点下线了，还是有人要求切换。
     .advice = 请加上前后的日志，并用 ROLE 看它是否已成为主节点。
 
 failover-suspected =
-    .what = { $who } 被怀疑下线，但这些行里它还没有被认定下线。
+    .what = { $who } 被怀疑下线，但这些行里它还没有被判定下线。
 
 failover-suspected--no-majority =
-    .why = 至少有一个节点在 cluster-node-timeout 内没收到它的应答；要故障转移，需要超过半数负责槽的主节点同意。
+    .why = 至少有一个节点在 cluster-node-timeout 内没收到它的响应；要故障转移，需要超过半数负责槽的主节点同意。
     .advice = 在每个主节点上查看 CLUSTER NODES：只有少数显示「fail?」说明是链路问题；如果一半主节点都不在了，得先让它们恢复。

@@ -22,7 +22,7 @@ bus--tls =
     .advice = 请让所有节点的 tls-cluster 保持一致，证书也要互相信任。
 
 bus--no-answer =
-    .why = 对方的总线端口没有回答。
+    .why = 对方的总线端口没有响应。
     .advice = 请确认对方在运行、总线端口（端口加 10000）已开放；在 NAT 或容器里，请设置 cluster-announce-ip 和 cluster-announce-bus-port。
 
 bus-silent =
@@ -33,7 +33,7 @@ bus-silent--system =
     .advice = 请确认那边的节点在运行，并在防火墙和安全组里开放它的总线端口（端口 + 10000）；否则节点之间无法握手。
 
 identity =
-    .what = { $writer } 认识的一个节点的地址上，回答的是另一个 ID 的节点。
+    .what = { $writer } 认识的一个节点的地址上，响应的是另一个 ID 的节点。
 
 identity--replaced =
     .why = 通常是那个节点丢了 nodes.conf，以新节点的身份启动了，或者几个 Pod 互换了地址。

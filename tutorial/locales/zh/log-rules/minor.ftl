@@ -15,7 +15,7 @@ piling--slow =
     .advice = 请升级到 7.0 或以后的版本，换更快的磁盘，或者在空闲时用 BGREWRITEAOF 重写。
 
 script =
-    .what = { $writer } 不再回答其他客户端（BUSY）。
+    .what = { $writer } 不再响应其他客户端（BUSY）。
 
 script--long =
     .why = 一个 Lua 脚本运行超过了时限，而服务器一次只做一件事。
@@ -56,7 +56,7 @@ clients-buffer =
     .what = { $writer } 断开了一个客户端。
 
 clients-buffer--limit =
-    .why = 等着发给它的回答或消息超过了 client-output-buffer-limit：它读得太慢。
+    .why = 等着发给它的响应或消息超过了 client-output-buffer-limit：它读得太慢。
     .advice = 请让这个客户端读得更快或少取一些，或者调大它那一类的限额（flags=P 是 pubsub）。
 
 clients-query =
@@ -192,7 +192,7 @@ volume =
     .what = 启动脚本在 { $file } 上失败了，之后的日志里没有服务器启动。
 
 volume--permission =
-    .why = 操作系统的回答是：{ $why }。
+    .why = 操作系统返回：{ $why }。
     .advice = 请把文件夹交给运行容器的用户，或者以文件夹属主的身份运行容器（user:、runAsUser、fsGroup）；网络共享常常不允许 chown。
 
 flush =
@@ -220,7 +220,7 @@ restart =
     .what = { $writer } 重新启动了，而此前的日志里没有关闭的记录。
 
 restart--not-shown =
-    .why = 如果这是同一个节点的完整日志，那就是它被杀掉了，或者机器停了：这两种情况都不留日志。
+    .why = 如果这是同一个节点的完整日志，那就是它被杀掉了，或者机器宕机：这两种情况都不留日志。
     .advice = 请在 dmesg 或 kubectl describe pod 里查是否因内存不足被杀（OOMKilled，退出码 137）。
 
 restart-loop =
@@ -242,7 +242,7 @@ restart-early--background =
     .advice = 在容器里，请设置 daemonize no 和 logfile ""。
 
 stalled =
-    .what = { $writer } 没有应答的时间超过了 watchdog-period，但没有崩溃。
+    .what = { $writer } 没有响应的时间超过了 watchdog-period，但没有崩溃。
 
 stalled--busy =
     .why = 某条命令、fork 或磁盘让它卡住了，这一行下面的调用栈写着是哪一个。
@@ -274,5 +274,5 @@ waiting--dns =
     .advice = 请检查集群的 DNS 和 clusterDomain，并确认 Service 设置了 publishNotReadyAddresses: true。
 
 waiting--peer =
-    .why = 所有节点都回答之后它才组建集群，而有一个节点没有回答。
+    .why = 所有节点都响应之后它才组建集群，而有一个节点没有响应。
     .advice = 请确认那个节点在运行、名字能解析，而且密码、网络策略和 sidecar 没有挡住脚本。

@@ -15,7 +15,7 @@ quiet-copying--first =
     .advice = 请查看 INFO replication。如果同步从头再来，请看主节点的日志；如果从节点直接消失了，请查看是不是因存活探针或内存不足而被杀掉。
 
 quiet-copying--under-way =
-    .why = 能解释的行里没有故障；数据多的话，接收、清空和载入要几分钟，这期间从节点可能不回答。
+    .why = 能解释的行里没有故障；数据多的话，接收、清空和载入要几分钟，这期间从节点可能不响应。
     .advice = 请用 INFO replication 观察；如果它从头再来，请看主节点的日志；如果从节点直接消失，请查存活探针和内存不足。
 
 quiet-loading =
@@ -57,7 +57,7 @@ quiet-cluster =
     .what = { $writer } 看到的集群是正常的，能解释的行里没有故障。
 
 quiet-cluster--done =
-    .why = 它需要的每个槽都有主节点，而且都没有被认定下线。
+    .why = 它需要的每个槽都有主节点，而且都没有被判定下线。
     .advice = 如果客户端仍然出错，请确认它们使用集群模式，并且能访问 CLUSTER NODES 里的地址。
 
 quiet-forming =
@@ -120,7 +120,7 @@ quiet-set--client =
     .advice = 如果这些值正是你想要的，就不用处理。
 
 quiet-watching =
-    .what = { $writer } 在看护主节点 { $name }（{ $ip }:{ $port }），能解释的行里没有故障。
+    .what = { $writer } 在监控主节点 { $name }（{ $ip }:{ $port }），能解释的行里没有故障。
 
 quiet-watching--done =
     .why = 它没有发现节点下线。

@@ -72,7 +72,7 @@ copy-store =
     .what = { $writer } 存不下主节点的数据，同步一直完成不了。
 
 copy-store--system =
-    .why = 对它的文件夹 dir，操作系统的回答是：{ $why }。
+    .why = 对它的文件夹 dir，操作系统返回：{ $why }。
     .advice = 先按[repair:repair-replication]比较两边的 DBSIZE。然后用 CONFIG GET dir 确认文件夹是你设的那个、有空间，运行服务器的用户也能在里面新建和改名文件。
 
 resync =
@@ -87,7 +87,7 @@ resync--ahead =
     .advice = 现在已无法补救；min-replicas-to-write 和 WAIT 可以减少这类损失。
 
 copy-timeout =
-    .what = 主节点和从节点之间的连接断开了，因为一方超过 repl-timeout 没有动静。
+    .what = 主节点和从节点之间的连接断开了，因为一方超过 repl-timeout 没有响应。
 
 copy-timeout--no-ping =
     .why = 主节点什么都没发来，连 PING 也没有：它卡住或挂起了，或者网络丢了包。
@@ -105,7 +105,7 @@ copy-late =
     .what = { $writer } 等主节点等到 repl-timeout 用完，下一次尝试连上了。
 
 copy-late--slow =
-    .why = 所以地址是对的：要么主节点回答得太慢（比如正在准备很大的全量同步），要么那一刻代理或 Service 后面没有主节点。
+    .why = 所以地址是对的：要么主节点响应得太慢（比如正在准备很大的全量同步），要么那一刻代理或 Service 后面没有主节点。
     .advice = 只出现一次的话只是耽误时间；如果反复出现，请查看主节点那一分钟的日志，并调大两边的 repl-timeout。
 
 copy-unreachable =
@@ -125,10 +125,10 @@ copy-unreachable--tls-silent =
 
 copy-unreachable--master-told =
     .why = { $stop-writer } 收到关闭的要求时，链路断开了。
-    .advice = 主节点不带数据回来，会清空它的从节点，所以请按[repair:start-server]恢复它。只有哨兵或集群里过半的主节点认定主节点下线，从节点才会接管。
+    .advice = 主节点不带数据回来，会清空它的从节点，所以请按[repair:start-server]恢复它。只有哨兵或集群里过半的主节点判定主节点下线，从节点才会接管。
 
 copy-unreachable--cluster-restarted =
-    .why = 它刚刚重启，nodes.conf 里主节点的地址连不上：主节点停了，或者也换了地址。启动后还没同步过的从节点，默认不会接替。
+    .why = 它刚刚重启，nodes.conf 里主节点的地址连不上：主节点宕机，或者也换了地址。启动后还没同步过的从节点，默认不会接管。
     .advice = 主节点没在运行的话，请按[repair:start-server]恢复它；它换了地址的话，请按[repair:meet-nodes]操作。这个从节点可能是空的：比较数据之前，不要强制它接管。
 
 copy-unreachable--master-came-back =
@@ -136,12 +136,12 @@ copy-unreachable--master-came-back =
     .advice = 请查看主节点的日志，看它为什么失联，并确认它是带着数据回来的。计划停机之前，请看[repair:restart-server]。
 
 copy-unreachable--long-gone =
-    .why = 链路断开 { $lost-span } 之后，{ $master-addr } 上仍然没有程序在监听：主节点停了或换了地址，日志里也没有故障转移。
-    .advice = 主节点不带数据回来，会清空它的从节点，所以请按[repair:start-server]恢复它。只有哨兵或集群里过半的主节点认定主节点下线，从节点才会接管。
+    .why = 链路断开 { $lost-span } 之后，{ $master-addr } 上仍然没有程序在监听：主节点宕机或换了地址，日志里也没有故障转移。
+    .advice = 主节点不带数据回来，会清空它的从节点，所以请按[repair:start-server]恢复它。只有哨兵或集群里过半的主节点判定主节点下线，从节点才会接管。
 
 copy-unreachable--master-stopped =
-    .why = 链路原本正常，断开之后 { $master-addr } 上就没有程序在监听了：主节点停了，或者换了地址。
-    .advice = 主节点不带数据回来，会清空它的从节点，所以请按[repair:start-server]恢复它。只有哨兵或集群里过半的主节点认定主节点下线，从节点才会接管。
+    .why = 链路原本正常，断开之后 { $master-addr } 上就没有程序在监听了：主节点宕机，或者换了地址。
+    .advice = 主节点不带数据回来，会清空它的从节点，所以请按[repair:start-server]恢复它。只有哨兵或集群里过半的主节点判定主节点下线，从节点才会接管。
 
 copy-unreachable--loopback =
     .why = { $master-addr } 上没有程序在监听，而这个地址是从节点自己的机器或容器。
@@ -152,7 +152,7 @@ copy-unreachable--public-refused =
     .advice = 如果不是你选的，就是陌生人发了 REPLICAOF：请对公网关闭端口、设置密码，按[repair:keep-last-copy]停止复制，再检查机器和数据。是你的地址的话，请按[repair:repair-replication]操作。
 
 copy-unreachable--public-silent =
-    .why = 公网地址 { $master-addr } 没有回答；日志里看不出这个主节点是谁指定的。
+    .why = 公网地址 { $master-addr } 没有响应；日志里看不出这个主节点是谁指定的。
     .advice = 如果不是你选的，就是陌生人发了 REPLICAOF：请对公网关闭端口、设置密码，按[repair:keep-last-copy]停止复制，再检查机器和数据。是你的地址的话，请按[repair:repair-replication]操作。
 
 copy-unreachable--refused =
@@ -160,11 +160,11 @@ copy-unreachable--refused =
     .advice = 主节点没在运行的话，请按[repair:start-server]操作。它在运行的话，请按[repair:repair-replication]检查它的地址，并确认 bind 不是只有 127.0.0.1。
 
 copy-unreachable--stalled =
-    .why = 连接被接受了，之后却没有应答：主节点卡住了，或者主节点已不在，只有代理在接受连接。
+    .why = 连接被接受了，之后却没有响应：主节点卡住了，或者主节点已不在，只有代理在接受连接。
     .advice = 向那个地址发送 PING，并查看主节点的负载、swap 和 SLOWLOG。
 
 copy-unreachable--no-route =
-    .why = 那个地址没有任何回答：机器停了、换了地址，或者有防火墙挡着。
+    .why = 那个地址没有任何响应：机器宕机、换了地址，或者有防火墙挡着。
     .advice = Pod 重启后 IP 会变，请把这个地址和主节点现在的地址对比。开放端口或改正地址之前，先比较两边的 DBSIZE：见[repair:repair-replication]。
 
 copy-unreachable--name =
@@ -211,11 +211,11 @@ copy-not-ready--password-unanswered =
     .advice = 先按[repair:repair-replication]比较两边的 DBSIZE。然后在从节点的机器上用 redis-cli -a 试这个密码，核对 masterauth 和主节点的 requirepass，并查看主节点的日志。
 
 copy-not-ready--slow =
-    .why = 主节点回答得太慢；开始生成快照或执行慢命令时，它会这样卡住。
+    .why = 主节点响应得太慢；开始生成快照或执行慢命令时，它会这样卡住。
     .advice = 请在主节点上查看 INFO 里的 latest_fork_usec 和 SLOWLOG GET，以及磁盘和内存是否到了极限。
 
 copy-not-ready--closed =
-    .why = 对方接受了连接，却没有回答（{ $why }）；通常是只有一方使用 TLS，或者主节点停了，只有代理在接受连接。
+    .why = 对方接受了连接，却没有响应（{ $why }）；通常是只有一方使用 TLS，或者主节点宕机，只有代理在接受连接。
     .advice = 先按[repair:repair-replication]比较两边的 DBSIZE。然后在从节点的机器上向那个地址发送 PING，检查 tls-replication，并查看主节点的日志。
 
 copy-not-ready--no-snapshot =
@@ -227,7 +227,7 @@ copy-not-ready--forbidden =
     .advice = 先按[repair:repair-replication]比较两边的 DBSIZE。然后检查端口和主节点的 rename-command；托管服务要用它自己的导出功能。
 
 copy-not-ready--said =
-    .why = 得到的回答不是准备好的主节点该有的。
+    .why = 得到的响应不是准备好的主节点该有的。
     .advice = 请确认主机和端口是主节点的，并查看它同一时刻的日志。
 
 copy-second-channel =
@@ -245,11 +245,11 @@ copy-greeting--unsent =
     .advice = 先按[repair:repair-replication]比较两边的 DBSIZE。然后在从节点的机器上用 redis-cli 试连这个地址，并检查主节点的 bind 和防火墙。
 
 copy-greeting--after-ping =
-    .why = 对方回答了 PING，却不回答下一条命令（AUTH 或 REPLCONF）：它卡住了，或者它是代理或别的产品，并不完全支持复制协议。
+    .why = 对方响应了 PING，却不响应下一条命令（AUTH 或 REPLCONF）：它卡住了，或者它是代理或别的产品，并不完全支持复制协议。
     .advice = 请用 redis-cli 向它发送 REPLCONF listening-port 6379，并查看它同一时刻的日志。
 
 copy-greeting--unclear =
-    .why = 日志看不出原因；通常是只有一方使用 TLS，或者代理接受了连接，而主节点停了或卡住了。
+    .why = 日志看不出原因；通常是只有一方使用 TLS，或者代理接受了连接，而主节点宕机或卡住了。
     .advice = 先按[repair:repair-replication]比较两边的 DBSIZE。然后在从节点的机器上向那个地址发送 PING，检查 tls-replication，并查看主节点的日志。
 
 copy-cut-off =
@@ -325,7 +325,7 @@ copy-link--closed =
     .advice = 请查看对方同一时刻的日志，查找 output buffer limits、超时和重启，并检查中间的代理。
 
 copy-link--not-shown =
-    .why = 这份日志里看不出原因。通常是对方停了，或者主节点因为 client-output-buffer-limit 或 repl-timeout 关闭了链路。
+    .why = 这份日志里看不出原因。通常是对方宕机，或者主节点因为 client-output-buffer-limit 或 repl-timeout 关闭了链路。
     .advice = 请查看对方同一秒的日志，调大它提到的那项设置。INFO replication 可以查看链路是否已恢复。
 
 copy-slow =
@@ -360,7 +360,7 @@ role-promoted =
     .what = { $writer } 成了主节点。
 
 role-promoted--sentinel =
-    .why = 哨兵选它接替了旧主节点。
+    .why = 哨兵选它接管了旧主节点。
     .advice = 原因在哨兵的日志里；客户端要向哨兵询问新地址。
 
 role-promoted--client =

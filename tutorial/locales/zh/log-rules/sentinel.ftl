@@ -8,10 +8,10 @@ watch-itself--stale =
     .advice = 请按[repair:sentinel-failover]让哨兵删掉这个主节点后重新监控，并手动设置角色。
 
 watch-no-replica =
-    .what = 哨兵想更换主节点 { $name }，但找不到能接替的从节点。
+    .what = 哨兵想更换主节点 { $name }，但找不到能接管的从节点。
 
 watch-no-replica--replica-down =
-    .why = 从节点 { $replica-who } 没有回答这个哨兵。
+    .why = 从节点 { $replica-who } 没有响应这个哨兵。
     .advice = 请确认它在运行，哨兵用自己的密码能连上这个地址；在 NAT 或容器里，请设置 replica-announce-ip。
 
 watch-no-replica--never-synced =
@@ -31,7 +31,7 @@ watch-no-replica--not-shown =
     .advice = 请查看 SENTINEL REPLICAS { $name } 里的 flags、master-link-status 和 slave-priority。主节点还能运行的话，请按[repair:start-server]操作；否则按[repair:sentinel-failover]指定新的主节点。
 
 watch-not-promoted =
-    .what = 哨兵选了一个从节点来接替 { $name }，但它没有按时成为主节点。
+    .what = 哨兵选了一个从节点来接管 { $name }，但它没有按时成为主节点。
 
 watch-not-promoted--converted-back =
     .why = 这期间有哨兵让 { $picked-who } 当从节点，提升就白做了。
@@ -53,7 +53,7 @@ watch-not-elected--split =
     .advice = 两倍 failover-timeout 之后它们会再试；一直不成功的话，请用 SENTINEL CKQUORUM { $name } 看联系得上的哨兵够不够。
 
 watch-not-elected--ghosts =
-    .why = 回答了的哨兵都投给了它，它却没有当选。多半是票数不够：过半是按它认识过的全部哨兵算的，早已不在的也算；它认识多少个，日志里看不出来。
+    .why = 响应了的哨兵都投给了它，它却没有当选。多半是票数不够：过半是按它认识过的全部哨兵算的，早已不在的也算；它认识多少个，日志里看不出来。
     .advice = 请用 SENTINEL SENTINELS { $name } 列出它们，把该运行的哨兵启动起来。要马上选出主节点、再清掉其余的哨兵，请按[repair:sentinel-failover]操作。
 
 watch-not-elected--hasty =
@@ -72,7 +72,7 @@ watch-new-down =
     .what = 哨兵已把 { $name } 的主节点切换为 { $ip }:{ $port }，但 { $writer } 也收不到新主节点的响应，日志里未见再次切换。
 
 watch-new-down--peers-down =
-    .why = { $peer-ip }:{ $peer-port } 上的哨兵也没有回应，而再做一次故障转移需要超过半数的已知哨兵同意。
+    .why = { $peer-ip }:{ $peer-port } 上的哨兵也没有响应，而再做一次故障转移需要超过半数的已知哨兵同意。
     .advice = 请运行 SENTINEL CKQUORUM { $name }，启动未运行的哨兵。有哨兵不会再回来的话，请按[repair:sentinel-failover]操作。
 
 watch-new-down--waiting =
@@ -80,21 +80,21 @@ watch-new-down--waiting =
     .advice = 请查看得票的那个哨兵的日志，并用 SENTINEL REPLICAS { $name } 确认有连得上的从节点。
 
 watch-new-down--not-shown =
-    .why = 日志里看不出是它停了，还是这个哨兵在这个地址上连不到它。
+    .why = 日志里看不出是它宕机，还是这个哨兵在这个地址上连不到它。
     .advice = 请在哨兵的机器上带着密码试 redis-cli -h { $ip } -p { $port } ping，并执行 SENTINEL CKQUORUM { $name }。
 
 watch-not-followed =
     .what = 哨兵提升了一个从节点，但其他从节点没有全部按时跟上它。
 
 watch-not-followed--not-shown =
-    .why = 有从节点一直没报告已连上新主节点。通常是它停了、没设 masterauth，或者全量同步需要更久。
+    .why = 有从节点一直没报告已连上新主节点。通常是它宕机、没设 masterauth，或者全量同步需要更久。
     .advice = 新主节点不会变。请查看其他从节点的日志；链路一直不通的，请按[repair:repair-replication]操作。
 
 watch-again =
     .what = 十分钟之内，哨兵不止一次更换了主节点 { $name }；最新的是 { $to }:{ $at }。
 
 watch-again--silent =
-    .why = 有主节点没有在 down-after-milliseconds 之内回答；日志里看不出它是停了、卡住了，还是网络断了。
+    .why = 有主节点没有在 down-after-milliseconds 之内响应；日志里看不出它是宕机、卡住了，还是网络断了。
     .advice = 不是你停的话，请查停顿（SLOWLOG GET、全部重传、探针引起的重启），并把 down-after-milliseconds 调到比停顿更长。
 
 watch-again--not-shown =
@@ -109,15 +109,15 @@ watch-switched--asked =
     .advice = 如果是计划内的，不用处理；否则请查找发命令的脚本，比如 pod 停止前运行的钩子。
 
 watch-switched--busy =
-    .why = 旧主节点没有在 down-after-milliseconds 之内回答，而当时 { $busy-writer } 正被磁盘或脚本拖住。
+    .why = 旧主节点没有在 down-after-milliseconds 之内响应，而当时 { $busy-writer } 正被磁盘或脚本拖住。
     .advice = 请消除卡顿的原因（看 SLOWLOG GET 和 LATENCY DOCTOR），或者把 down-after-milliseconds 调到比最长的停顿更长。
 
 watch-switched--stopped =
-    .why = { $stop-writer } 先收到了停止的要求，随后旧主节点不再回答哨兵。
+    .why = { $stop-writer } 先收到了停止的要求，随后旧主节点不再响应哨兵。
     .advice = 请按[repair:start-server]操作，哨兵会让它当从节点；客户端要向哨兵询问新地址。
 
 watch-switched--silent =
-    .why = 旧主节点没有在 down-after-milliseconds 之内回答；日志里看不出它是停了、卡住了，还是网络断了。
+    .why = 旧主节点没有在 down-after-milliseconds 之内响应；日志里看不出它是宕机、卡住了，还是网络断了。
     .advice = 请查看它当时的日志和 SLOWLOG，如果只是卡顿，就调大 down-after-milliseconds；客户端要向哨兵询问新地址。
 
 watch-switched--newcomer =
@@ -136,7 +136,7 @@ watch-finished--asked =
     .advice = 如果是计划内的，不用处理；客户端要向哨兵询问新地址。
 
 watch-finished--down =
-    .why = 旧主节点没有在 down-after-milliseconds 之内回答；日志里看不出它是停了、忙不过来，还是网络断了。
+    .why = 旧主节点没有在 down-after-milliseconds 之内响应；日志里看不出它是宕机、忙不过来，还是网络断了。
     .advice = 请查看它那一分钟的日志。客户端要向哨兵询问新地址；如果一直出错，说明它们还在用旧地址。
 
 watch-finished--not-shown =
@@ -151,22 +151,22 @@ watch-promoted--asked =
     .advice = 如果是计划内的，不用处理；客户端要向哨兵询问新地址。
 
 watch-promoted--down =
-    .why = 旧主节点没有在 down-after-milliseconds 之内回答；日志里看不出它是停了、忙不过来，还是网络断了。
+    .why = 旧主节点没有在 down-after-milliseconds 之内响应；日志里看不出它是宕机、忙不过来，还是网络断了。
     .advice = 请查看它那一分钟的日志。客户端要向哨兵询问新地址；如果一直出错，说明它们还在用旧地址。
 
 watch-promoted--not-shown =
-    .why = 要么是哨兵们认定旧主节点已下线，要么是有人发了 SENTINEL FAILOVER；更早的日志里看得出是哪一种。
+    .why = 要么是哨兵们判定旧主节点已下线，要么是有人发了 SENTINEL FAILOVER；更早的日志里看得出是哪一种。
     .advice = 请在之后的日志里找 +switch-master，在之前的日志里找 +sdown 和 +odown。
 
 watch-obeyed =
-    .what = 哨兵选了 { $who } 来接替主节点，{ $new-writer } 已经担任了这个角色。
+    .what = 哨兵选了 { $who } 来接管主节点，{ $new-writer } 已经担任了这个角色。
 
 watch-obeyed--asked =
     .why = 有人用 SENTINEL FAILOVER 要求切换，比如 Pod 停止前运行的钩子。
     .advice = 如果是计划内的，不用处理；客户端要向哨兵询问新地址。
 
 watch-obeyed--down =
-    .why = 旧主节点没有在 down-after-milliseconds 之内回答；日志里看不出它是停了、忙不过来，还是网络断了。
+    .why = 旧主节点没有在 down-after-milliseconds 之内响应；日志里看不出它是宕机、忙不过来，还是网络断了。
     .advice = 请查看它那一分钟的日志。客户端要向哨兵询问新地址；如果一直出错，说明它们还在用旧地址。
 
 watch-obeyed--not-shown =
@@ -196,14 +196,14 @@ tilt--not-shown =
     .advice = 请检查 CPU 限额、虚拟机暂停、磁盘太慢、使用主机名时 DNS 太慢，以及时钟跳变。
 
 watch-stuck =
-    .what = { $writer } 得不到主节点 { $name }（{ $ip }:{ $port }）的正常回答，日志里也没有故障转移。
+    .what = { $writer } 得不到主节点 { $name }（{ $ip }:{ $port }）的正常响应，日志里也没有故障转移。
 
 watch-stuck--names =
     .why = 它解析不了 { $host-name }，同意主节点下线的哨兵也不到 quorum。
-    .advice = 请给节点停了也不会失效的地址（固定 IP，或者每个 pod 一个 service），并使用最新的补丁版本。
+    .advice = 请给节点宕机后也不会失效的地址（固定 IP，或者每个 pod 一个 service），并使用最新的补丁版本。
 
 watch-stuck--peers-down =
-    .why = 故障转移需要达到 quorum 的哨兵同意，而 { $peer-ip }:{ $peer-port } 的哨兵也没有回音。
+    .why = 故障转移需要达到 quorum 的哨兵同意，而 { $peer-ip }:{ $peer-port } 的哨兵也没有响应。
     .advice = 请在不同的机器上运行至少三个哨兵，并用 SENTINEL CKQUORUM { $name } 确认它们互相连得上（端口、bind、protected-mode、密码）。
 
 watch-stuck--loopback =
@@ -215,45 +215,45 @@ watch-stuck--never-seen =
     .advice = 请在哨兵的机器上试 redis-cli -h { $ip } -p { $port } ping；检查主节点的地址、bind 和 protected-mode，以及哨兵连接它的密码。
 
 watch-stuck--no-quorum =
-    .why = 日志里没有 +odown，说明同意的哨兵不到 quorum。如果主节点确实停了，通常是哨兵之间无法通信，或者在运行的哨兵太少。
+    .why = 日志里没有 +odown，说明同意的哨兵不到 quorum。如果主节点确实已经宕机，通常是哨兵之间无法通信，或者在运行的哨兵太少。
     .advice = 请执行 SENTINEL CKQUORUM { $name }，并检查哨兵的 bind、protected-mode 和密码。如果主节点在运行，请检查这个哨兵的 auth-pass 和到主节点的网络。
 
 watch-begun =
-    .what = 哨兵们认定主节点 { $name } 已下线；日志到这里还没有更换。
+    .what = 哨兵们判定主节点 { $name } 已下线；日志到这里还没有更换。
 
 watch-begun--since-start =
     .why = 哨兵刚刚启动，日志里也没有发现从节点的记录，所以它可能从未连上这个主节点：地址也许是旧的，或者缺少密码。
     .advice = 请确认主节点还在这个地址（Pod 会换地址），auth-pass 也正确，并查看 SENTINEL REPLICAS { $name }。
 
 watch-begun--no-replica =
-    .why = 这些行里唯一的从节点 { $replica-who } 也不回答这个哨兵，所以可能没有可以提升的从节点。
+    .why = 这些行里唯一的从节点 { $replica-who } 也不响应这个哨兵，所以可能没有可以提升的从节点。
     .advice = 请确认从节点在运行，并且能从这个地址连上；在 NAT 后面或容器里，请设置 replica-announce-ip。
 
 watch-begun--restarted =
-    .why = 它刚刚重启过，随后没有在 down-after-milliseconds 之内回答；它可能在反复重启。
+    .why = 它刚刚重启过，随后没有在 down-after-milliseconds 之内响应；它可能在反复重启。
     .advice = 请查看它自己的日志，弄清为什么重启，并在所有哨兵后面的行里查找 +switch-master 或 -failover-abort。
 
 watch-begun--led =
-    .why = 它没有在 down-after-milliseconds 之内回答，{ $leader-writer } 已经赢得投票，负责这次故障转移。
-    .advice = 请在这个哨兵后面的行里查找 +switch-master 或 -failover-abort；SENTINEL REPLICAS { $name } 能看出有没有从节点可以接替。
+    .why = 它没有在 down-after-milliseconds 之内响应，{ $leader-writer } 已经赢得投票，负责这次故障转移。
+    .advice = 请在这个哨兵后面的行里查找 +switch-master 或 -failover-abort；SENTINEL REPLICAS { $name } 能看出有没有从节点可以接管。
 
 watch-begun--waiting =
     .why = 这个哨兵已经投过票或尝试过，{ $delay-when } 之前不会再发起故障转移。
     .advice = 请查看得票的那个哨兵的日志，里面写着故障转移的经过。
 
 watch-begun--not-shown =
-    .why = 主节点没有在 down-after-milliseconds 之内回答；日志里看不出原因。
+    .why = 主节点没有在 down-after-milliseconds 之内响应；日志里看不出原因。
     .advice = 请加上所有哨兵之后的日志，并执行 SENTINEL CKQUORUM { $name }。
 
 watch-racing =
-    .what = 主节点 { $name } 不在了，{ $writer } 已经开始故障转移；日志在从节点接替之前就结束了。
+    .what = 主节点 { $name } 不在了，{ $writer } 已经开始故障转移；日志在从节点接管之前就结束了。
 
 watch-racing--asked =
-    .why = 有人发了 SENTINEL FAILOVER（比如 Pod 停止前运行的钩子），而主节点没等切换完成就停了。
+    .why = 有人发了 SENTINEL FAILOVER（比如 Pod 停止前运行的钩子），而主节点没等切换完成就退出了。
     .advice = 请在后面的行里查找 +switch-master；在它出现之前，要让主节点和这个哨兵继续运行（terminationGracePeriodSeconds）。
 
 watch-racing--gone =
-    .why = 它的从节点都连不上它了。如果负责切换的哨兵也停了（比如和主节点在同一个 Pod 里），其他哨兵要等两倍的 failover-timeout 才会再试。
+    .why = 它的从节点都连不上它了。如果负责切换的哨兵也宕机（比如和主节点在同一个 Pod 里），其他哨兵要等两倍的 failover-timeout 才会再试。
     .advice = 请在所有哨兵后面的行里查找 +switch-master 或 -failover-abort，并执行 SENTINEL CKQUORUM { $name }。
 
 watch-forgot =
@@ -264,14 +264,14 @@ watch-forgot--reset =
     .advice = 请查看 SENTINEL REPLICAS { $name }；如果是空的，主节点也不在了，请按[repair:sentinel-failover]操作。
 
 watch-blip =
-    .what = 主节点 { $name } 有一阵没有回答 { $writer }，还没更换就恢复了。
+    .what = 主节点 { $name } 有一阵没有响应 { $writer }，还没更换就恢复了。
 
 watch-blip--restarted =
     .why = 它重启了，故障转移完成之前就回来了。
     .advice = 请确认它重启后数据还在：主节点是空的，从节点也会跟着变空。
 
 watch-blip--not-shown =
-    .why = 它超过 down-after-milliseconds 没有回音；日志里看不出是卡住了还是网络断了。
+    .why = 它超过 down-after-milliseconds 没有响应；日志里看不出是卡住了还是网络断了。
     .advice = 请查看它当时的日志和 SLOWLOG；这种停顿是常态的话，请调大 down-after-milliseconds。
 
 peers =
@@ -286,29 +286,29 @@ peers-twice =
 
 peers-twice--addresses =
     .why = 同一个哨兵出现在几个地址上（比如 127.0.0.1 和网卡地址），或者几个哨兵共用一个地址（在 NAT 后面）。
-    .advice = 请用 bind 或 sentinel announce-ip 给每个哨兵固定一个自己的地址，看护主节点时也不要用 127.0.0.1。
+    .advice = 请用 bind 或 sentinel announce-ip 给每个哨兵固定一个自己的地址，监控主节点时也不要用 127.0.0.1。
 
 watch-others =
-    .what = { $writer } 得不到 { $ip }:{ $port } 的正常回答。
+    .what = { $writer } 得不到 { $ip }:{ $port } 的正常响应。
 
 watch-others--never-reached =
-    .why = 那个哨兵刚刚才通过主节点被发现，随后就没有回答，所以它多半在运行，只是连不上。少了它，故障转移可能凑不够过半。
+    .why = 那个哨兵刚刚才通过主节点被发现，随后就没有响应，所以它多半在运行，只是连不上。少了它，故障转移可能凑不够过半。
     .advice = 请在防火墙上开放它的端口，并检查它的 bind、protected-mode 和密码；在 NAT 或容器里，请设置 sentinel announce-ip。
 
 watch-others--replica-never-reached =
-    .why = 主节点刚刚才报告过这个从节点，所以它多半在运行，只是用这个地址或哨兵的密码连不上。它无法接替主节点。
+    .why = 主节点刚刚才报告过这个从节点，所以它多半在运行，只是用这个地址或哨兵的密码连不上。它无法接管主节点。
     .advice = 在 NAT、Docker 或服务网格里，请设置 replica-announce-ip 和 replica-announce-port；再检查它的 bind，并确认它的密码和主节点相同。
 
 watch-others--sentinel =
-    .why = 那个哨兵停了、在这个地址上连不到，或者拒绝连接；计算过半时它仍然算在内。
+    .why = 那个哨兵宕机、在这个地址上连不到，或者拒绝连接；计算过半时它仍然算在内。
     .advice = 请检查它的端口、bind、protected-mode、密码和 announce-ip；它不再回来的话，请用[repair:sentinel-failover]的最后几步让其他哨兵清掉它。
 
 watch-others--replica =
-    .why = 那个从节点停了、在这个地址上连不到，或者拒绝哨兵，所以它不能接替。
+    .why = 那个从节点宕机、在这个地址上连不到，或者拒绝哨兵，所以它不能接管。
     .advice = 请确认它在运行，密码和主节点相同；在 NAT 或容器里，请设置 replica-announce-ip。
 
 watch-others-back =
-    .what = { $ip }:{ $port } 上的节点有一阵没有应答 { $writer }，现在已经恢复。
+    .what = { $ip }:{ $port } 上的节点有一阵没有响应 { $writer }，现在已经恢复。
 
 watch-others-back--sentinel =
     .why = 那是另一个哨兵，所以不会因此故障转移；但它沉默期间，也帮不上凑足 quorum。
@@ -333,7 +333,7 @@ repointing--differs =
     .advice = 请对比从节点 INFO 里的 master_host 和 SENTINEL MASTER，各处使用同一个地址；主机名需要 Redis 6.2 和 resolve-hostnames。
 
 corrected =
-    .what = { $writer } 让 { $who } 改当从节点。
+    .what = { $writer } 让 { $who } 成为从节点。
 
 corrected--own-view =
     .why = 那个节点自称主节点，而哨兵认的是另一个。旧主节点回来时就会这样。
@@ -355,25 +355,25 @@ rebooted--outside =
     .advice = 请查看它自己的日志，并问问运行它的程序：journalctl 或 kubectl describe pod。
 
 redirected =
-    .what = { $writer } 当作主节点看护的服务器自称从节点。
+    .what = { $writer } 当作主节点监控的服务器自称从节点。
 
 redirected--follows =
-    .why = 这个早期版本的哨兵会转去看护它的主节点；这一行反复出现的话，说明它们在互相复制。
+    .why = 这个早期版本的哨兵会转去监控它的主节点；这一行反复出现的话，说明它们在互相复制。
     .advice = 请按[repair:sentinel-failover]选出有数据的节点并设置角色，然后去掉它配置里的 slaveof，并升级版本。
 
 names =
     .what = { $writer } 解析不了主机名 { $name }。
 
 names--dns =
-    .why = 可能 DNS 里此刻没有这个名字（容器或 pod 停了就会这样），也可能没有启用主机名。
-    .advice = 请设置 sentinel resolve-hostnames yes（Redis 6.2 起），并使用节点停了也不会失效的名字或 IP 地址。
+    .why = 可能 DNS 里此刻没有这个名字（容器或 pod 停止后就会这样），也可能没有启用主机名。
+    .advice = 请设置 sentinel resolve-hostnames yes（Redis 6.2 起），并使用节点宕机后也不会失效的名字或 IP 地址。
 
 names-unnamed =
     .what = { $writer } 解析不了一个主机名。
 
 names-unnamed--dns =
-    .why = 可能 DNS 里此刻没有这个名字（容器或 pod 停了就会这样），也可能没有启用主机名。
-    .advice = 请设置 sentinel resolve-hostnames yes（Redis 6.2 起），并使用节点停了也不会失效的名字或 IP 地址。
+    .why = 可能 DNS 里此刻没有这个名字（容器或 pod 停止后就会这样），也可能没有启用主机名。
+    .advice = 请设置 sentinel resolve-hostnames yes（Redis 6.2 起），并使用节点宕机后也不会失效的名字或 IP 地址。
 
 config =
     .what = { $writer } 写不了自己的配置文件，重启后，它记下的变化就没有了。
@@ -383,7 +383,7 @@ config--mounted =
     .advice = 请挂载文件夹，不要只挂载文件。
 
 config--system =
-    .why = 操作系统的回答是：{ $why }。
+    .why = 操作系统返回：{ $why }。
     .advice = 请让运行服务器的用户能写入这个文件和它所在的文件夹，临时文件要建在那里。
 
 hook =

@@ -8,7 +8,7 @@ attack-file--system-folder =
     .advice = 请对公网关闭端口并设置密码；把这台机器当作已遭入侵，重装系统，再按[repair:repair-files]从备份恢复。
 
 attack-module =
-    .what = 有人让 { $writer } 改当 { $told-addr } 的从节点，接着让它把 { $name } 当作模块载入。
+    .what = 有人让 { $writer } 成为 { $told-addr } 的从节点，接着让它把 { $name } 当作模块载入。
 
 attack-module--rogue-master =
     .why = 除非这两步都是你做的，否则这是一种已知的攻击：陌生人的主节点发来的不是数据，而是程序。
@@ -22,7 +22,7 @@ attack-planted--rogue-master =
     .advice = 请对公网关闭端口并设置密码；把这台机器当作已遭入侵，重装系统，再按[repair:repair-files]从备份恢复。
 
 attack-replica =
-    .what = 有客户端让 { $writer } 改当公网地址 { $addr } 的从节点；从节点拒绝写入（READONLY），还会用主节点的数据换掉自己的。
+    .what = 有客户端让 { $writer } 成为公网地址 { $addr } 的从节点；从节点拒绝写入（READONLY），还会用主节点的数据换掉自己的。
 
 attack-replica--stranger =
     .why = 除非这个地址是你的，否则这是一种已知的攻击，针对不用密码就能连上的服务器。
@@ -155,7 +155,7 @@ start-nodes-conf--volume =
     .advice = 请检查卷和它的挂载（dmesg、存储系统的日志）；本地卷或块存储比 NFS 可靠。
 
 start-nodes-conf--system =
-    .why = 操作系统的回答是：{ $error-why }。
+    .why = 操作系统返回：{ $error-why }。
     .advice = 请检查剩余空间，以及运行服务器的用户能否写入文件夹 dir。
 
 start-nodes-conf--not-shown =
@@ -221,7 +221,7 @@ start-port--windows =
     .advice = 请用 netstat -ano 和 netsh int ipv4 show excludedportrange protocol=tcp 查看；端口空闲的话，设置 bind 127.0.0.1，并确认服务器用的是这份配置文件。
 
 start-port--system =
-    .why = 对 { $error-where }，操作系统的回答是：{ $error-why }。
+    .why = 对 { $error-where }，操作系统返回：{ $error-why }。
     .advice = 请检查 bind、port 和 unixsocket，是否已有服务器在运行，以及运行服务器的用户有没有权限。
 
 start-port--not-shown =
@@ -459,7 +459,7 @@ save-failing--folder-gone =
     .advice = 请重建文件夹或重新挂载卷，再存到一个存在的文件夹（允许的话用 CONFIG SET dir，再 BGSAVE），或者把键复制到另一台服务器。数据可能只在内存里，需要重启的话，请按[repair:restart-server]操作。
 
 save-failing--system =
-    .why = 操作系统的回答是：{ $error-why }。
+    .why = 操作系统返回：{ $error-why }。
     .advice = 请用 CONFIG GET dir 和 CONFIG GET dbfilename 查看保存位置，确认文件夹存在、有空间、可以写入。
 
 save-failing--killed =
@@ -491,7 +491,7 @@ save-failing--descriptors =
     .advice = 请查看 /proc/PID/fd：如果多数是管道，那是失败的重写遗留的，请按[repair:restart-server]升级；否则请查找从不关闭连接的客户端。
 
 save-failing--rewrite =
-    .why = 对新的 AOF 文件，操作系统的回答是：{ $error-why }。
+    .why = 对新的 AOF 文件，操作系统返回：{ $error-why }。
     .advice = 请确认文件夹 dir 存在、有空间，并且只有这个节点在用，再试一次 BGREWRITEAOF。
 
 save-failing--rewrite-killed =

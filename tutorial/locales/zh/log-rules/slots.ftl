@@ -12,7 +12,7 @@ slots-doubt =
 
 slots-doubt--no-news =
     .why = 它已允许目标节点接手这些槽，之后一直没有消息。Slotscope 的节点会等待；Valkey 9.1 和 Redis 8.8 则会继续写入，因此可能丢数据。
-    .advice = 请修复到目标节点的链路，或者按[repair:start-server]恢复它；集群认定目标节点下线后，过一段时间等待也会结束。
+    .advice = 请修复到目标节点的链路，或者按[repair:start-server]恢复它；集群判定目标节点下线后，过一段时间等待也会结束。
 
 slots-cancelled =
     .what = { $writer } 上的一次迁槽取消了。
@@ -53,19 +53,19 @@ slots--roles =
     .advice = 请用 CLUSTER NODES 查看这些槽现在归谁。如果迁槽没有继续，请在现在的主节点之间重新开始。
 
 slots--handover =
-    .why = 键已经复制完，但交接没有完成（{ $error-why }）：目标节点当时停了、卡住了或断网了。
-    .advice = 请用 CLUSTER SLOTS 确认这些槽仍归源节点，等目标节点有回答后重新迁槽。
+    .why = 键已经复制完，但交接没有完成（{ $error-why }）：目标节点当时宕机、卡住了或断网了。
+    .advice = 请用 CLUSTER SLOTS 确认这些槽仍归源节点，等目标节点有响应后重新迁槽。
 
 slots--unreachable =
     .why = 它连不上另一个主节点的客户端端口。槽仍归源节点。
     .advice = 请向其他主节点开放那个节点的端口，或者按[repair:start-server]恢复它。之后 Valkey 9 要重新发起迁移；Redis 8.8 的目标节点会自己重试。
 
 slots--silent =
-    .why = 另一方没有按时回答或跟上（{ $error-why }）：它卡住了、断网了，或者跟不上写入。
+    .why = 另一方没有按时响应或跟上（{ $error-why }）：它卡住了、断网了，或者跟不上写入。
     .advice = 请用 CLUSTER SLOTS 确认槽的归属，查看另一方的日志和 SLOWLOG，再减少每次迁的槽数，或调大 repl-timeout。
 
 slots--connection =
-    .why = 和另一个主节点的连接断了：对方停了，或者对方的任务取消了、失败了。具体原因只在对方的日志里。
+    .why = 和另一个主节点的连接断了：对方宕机，或者对方的任务取消了、失败了。具体原因只在对方的日志里。
     .advice = 请向对方发送 CLUSTER GETSLOTMIGRATIONS（Valkey 9）或 CLUSTER MIGRATION STATUS ALL（Redis 8.4 起）查看。交接之前，槽和所有键都在源节点。
 
 slots--said =
@@ -98,7 +98,7 @@ owners--open =
     .advice = 请按[repair:close-slot]操作。在 Redis 8.8 上，redis-cli 自带的修复可能显示 OK，却把键留在客户端访问不到的节点上。
 
 owners--uncovered =
-    .why = 有些槽没有主节点：主节点停了又没有从节点，或者丢了 nodes.conf，或者集群根本没建完。
+    .why = 有些槽没有主节点：主节点宕机又没有从节点，或者丢了 nodes.conf，或者集群根本没建完。
     .advice = 请在 CLUSTER NODES 里看这些槽还有没有主节点。有的话，请按[repair:start-server]恢复它；确实没有，才按[repair:cover-slots]操作。
 
 owners--disagree =

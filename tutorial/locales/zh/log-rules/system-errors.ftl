@@ -49,7 +49,7 @@ system-error-no-route =
     .advice = 把这个地址和对方现在的地址对比一下，再检查路由和防火墙。
 
 system-error-timeout =
-    .why = 这表示对方没有及时应答：它已不在、卡住了，或者数据包被丢弃了。
+    .why = 这表示对方没有及时响应：它已不在、卡住了，或者数据包被丢弃了。
     .advice = 在同一台机器上试连那个地址和端口，并检查防火墙和网络策略。
 
 system-error-reset =

@@ -1,7 +1,7 @@
 ### Causes that rules list as candidates. Each check distinguishes its cause from the others.
 
 candidate-never-created =
-    .cause = 集群从来没有创建过，或者创建到一半就停了。
+    .cause = 集群从来没有创建过，或者创建到一半就中断了。
     .check = 每个节点的 CLUSTER INFO 都显示 cluster_slots_assigned:0。
 
 candidate-lost-config =
@@ -29,7 +29,7 @@ candidate-bus-closed =
     .check = 在这个节点的机器上，redis-cli -h HOST -p PORT PING 有回复，nc -z HOST BUSPORT 却失败。
 
 candidate-cut-off =
-    .cause = 只有这个节点被隔开了，其他节点正常。
+    .cause = 只有这个节点被隔离了，其他节点正常。
     .check = 别的主节点上 CLUSTER INFO 显示 cluster_state:ok，它的 CLUSTER NODES 把这个节点标成了故障。
 
 candidate-masters-stopped =

@@ -45,7 +45,7 @@ command-failover-master-down =
 command-master-unknown =
     .what = 从节点的节点列表里没有它的主节点，所以无法接管。
     .cause = 它的主节点被移出了集群。
-    .advice = 这个从节点上可能是那个分片最后的副本。请粘贴 CLUSTER NODES；改动它之前，先按[repair:keep-last-copy]操作。
+    .advice = 这个从节点上可能是那个分片最后一份副本。请粘贴 CLUSTER NODES；改动它之前，先按[repair:keep-last-copy]操作。
 
 command-replicaof =
     .what = 单机之间建立复制的命令，在集群里不能用。
@@ -53,7 +53,7 @@ command-replicaof =
 
 command-slot-owner =
     .what = 槽迁移的某一步被拒绝了：发错了节点，或者参数不对。
-    .advice = 在两个节点上用 CLUSTER NODES 查看槽归谁。如果迁移中途停了，请按[repair:close-slot]操作。
+    .advice = 在两个节点上用 CLUSTER NODES 查看槽归谁。如果迁移中断，请按[repair:close-slot]操作。
 
 command-slot-has-keys =
     .what = 节点拒绝交出槽 { $n }，这是在保护数据。

@@ -39,7 +39,7 @@ error-non-local-key =
 error-tryagain =
     .what = 命令暂时被拒绝（TRYAGAIN），没有执行。
     .cause = 它的槽正在迁移，所用的键此刻不全在同一个节点上。
-    .advice = 稍等片刻再发一次。如果错误一直不消失，又没有在重新分片，说明迁移中途停了，请按[repair:close-slot]操作。
+    .advice = 稍等片刻再发一次。如果错误一直不消失，又没有在重新分片，说明迁移中断，请按[repair:close-slot]操作。
 
 error-loading =
     .what = 节点刚启动或正在全量同步，还在加载数据，加载完之前会拒绝命令。

@@ -1,8 +1,8 @@
 ### Messages for tutorial/pastes/info.toml.
 
 info-no-majority =
-    .status = { $n } 个槽的主节点没有响应。可能是那些主节点宕机了，也可能是这个节点被隔开了：请再从别的节点粘贴一份。
-    .what = 这个节点拒绝客户端。它怀疑一些主节点，但没有过半的主节点认定它们已下线。
+    .status = { $n } 个槽的主节点没有响应。可能是那些主节点宕机了，也可能是这个节点被隔离了：请再从别的节点粘贴一份。
+    .what = 这个节点拒绝客户端。它怀疑一些主节点，但没有过半的主节点判定它们已下线。
     .advice = 先不要做任何改动。请粘贴这个节点和另一个节点的 CLUSTER NODES，里面能看到是哪些主节点。
 
 info-failed =
@@ -17,7 +17,7 @@ info-unowned =
 
 info-suspected =
     .status = { $n } 个槽的主节点没有响应。
-    .what = 这个节点怀疑某个主节点（PFAIL）。在过半的主节点认定之前，cluster_state 仍然是 ok。
+    .what = 这个节点怀疑某个主节点（PFAIL）。在过半的主节点判定之前，cluster_state 仍然是 ok。
 
 info-fail =
     .status = cluster_state 是 fail，这个节点拒绝客户端。
@@ -77,7 +77,7 @@ master-linked =
 
 master-no-replica =
     .status = 这个主节点没有从节点连着。想知道其他分片的情况，请把 CLUSTER NODES 也粘贴过来。
-    .what = 没有从节点接收这个主节点的写入。它一旦故障，这些数据就没有别的副本。
+    .what = 没有从节点接收这个主节点的写入。它一旦故障，这些数据就只剩这一份。
     .advice = 如果有从节点，只是链路断了，请先对比两边的 DBSIZE，再按[repair:repair-replication]操作。
 
 master-no-good-replica =

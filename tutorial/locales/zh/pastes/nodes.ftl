@@ -16,12 +16,12 @@ nodes-no-slots =
     .advice = 请按[repair:cover-slots]操作。
 
 nodes-hears-nobody =
-    .status = 其他节点全都没有响应，{ $n } 个槽的主节点联系不上。可能是它们都宕机了，也可能是这个节点被隔开了：请再从别的节点粘贴一份。
+    .status = 其他节点全都没有响应，{ $n } 个槽的主节点联系不上。可能是它们都宕机了，也可能是这个节点被隔离了：请再从别的节点粘贴一份。
     .what = 这个节点怀疑其他所有节点。联系不上过半的主节点，它就拒绝客户端，它这一侧也选不出新的主节点。
     .advice = 不要提升或移除任何节点，其他节点可能是正常的。地址变了的话，请按[repair:meet-nodes]操作。总线端口不通的话，把它打开，集群会自己恢复。
 
 nodes-no-majority =
-    .status = { $masters } 个主节点里有 { $silent } 个没有响应，{ $n } 个槽没有可用的主节点。可能是它们宕机了，也可能是这个节点被隔开了：请再从别的节点粘贴一份。
+    .status = { $masters } 个主节点里有 { $silent } 个没有响应，{ $n } 个槽没有可用的主节点。可能是它们宕机了，也可能是这个节点被隔离了：请再从别的节点粘贴一份。
     .what = 这些主节点被标记为 fail 或 fail?：{ $who }。剩下的主节点没有过半，所以选不出新的主节点。
     .advice = 先弄清那些主节点是否还在运行。如果已经宕机，请按[repair:start-server]操作。只有确定它们已经宕机而且回不来，才按[repair:takeover]操作。
 
@@ -98,7 +98,7 @@ nodes-partial =
 
 shards-nothing-failed =
     .status = CLUSTER SHARDS 里没有已下线的节点，但它不显示疑似下线。请把 CLUSTER NODES 也粘贴过来。
-    .what = 所有的槽都有节点负责，也没有节点被判定下线。不过在过半的主节点认定之前，节点一直显示为 online：三个主节点宕机两个，这里仍然全是 online。
+    .what = 所有的槽都有节点负责，也没有节点被判定下线。不过在过半的主节点判定之前，节点一直显示为 online：三个主节点宕机两个，这里仍然全是 online。
     .advice = 请在同一个节点上执行 CLUSTER NODES，再粘贴过来。
 
 slots-covered =

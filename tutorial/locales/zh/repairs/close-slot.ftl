@@ -8,7 +8,7 @@ close-slot =
 
 close-slot--agree =
     .text = 先停掉重新分片的工具。两个主节点都必须在运行，所有节点对槽的归属也必须一致。
-    .otherwise = 等几秒再查。有主节点停了的话，请先按[repair:start-server]操作。
+    .otherwise = 等几秒再查。有主节点宕机的话，请先按[repair:start-server]操作。
 
 close-slot--mark =
     .text = 打上两个标记，目标节点在先。Redis 8.8 要到这时才会统计目标节点上这个槽的键。

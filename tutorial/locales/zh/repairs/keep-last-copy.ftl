@@ -15,7 +15,7 @@ keep-last-copy--save-master =
     .otherwise = 请等正在进行的保存结束，或者腾出空间、修好磁盘。
 
 keep-last-copy--force =
-    .text = 如果是集群，让从节点接管。旧主节点随后会改跟它。
+    .text = 如果是集群，让从节点接管。旧主节点随后会改为复制它。
 
 keep-last-copy--take-over =
     .text = 如果它的 CLUSTER NODES 里至少一半的主节点带 fail 或 fail? 标志，说明凑不齐多数派，就不经投票直接接管。否则跳过这一步。
