@@ -49,9 +49,9 @@ fn typical_session(program: &str) {
     lab.run(&format!("kill {second}"));
     let took_over = format!("is master (was: replica of {second}");
     wait_for("its replica takes over", PATIENCE, || watch.log().contains(&took_over).then_some(()));
-    let slots_went = format!("slots went from {second} to ");
+    let slots_went = format!("slots moved from {second} to ");
     wait_for("its slots are told", PATIENCE, || watch.log().contains(&slots_went).then_some(()));
-    assert!(watch.log().contains(&format!("CLUSTERDOWN: nobody has the slots of {second}")));
+    assert!(watch.log().contains(&format!("CLUSTERDOWN: the slots of {second} have no")));
     let shown = lab.run("status");
     let row = shown.lines().find(|line| line.starts_with(&second.to_string())).unwrap();
     assert!(row.contains("down") && row.contains("FAIL: 5 of 5"), "{shown}");
@@ -93,7 +93,7 @@ fn interrupted(lab: &Lab) {
     wait_for("they serve", PATIENCE, || {
         (lab.query_all(&["CLUSTER", "INFO"]).matches("cluster_state:ok").count() == 6).then_some(())
     });
-    assert!(lab.run("status").contains("nobody can take over"));
+    assert!(lab.run("status").contains("no server can take over"));
 }
 
 fn consistency_test(lab: &Lab) -> Process {
@@ -167,7 +167,7 @@ fn a_busy_port_is_named() {
     let (good, said) = lab.try_run("start");
     assert!(!good && said.contains(&format!("port {} is not free", lab.port + 2)), "{said}");
     assert!(said.contains("Nothing was started"), "{said}");
-    assert!(!lab.try_run("status").1.contains("runs"));
+    assert!(!lab.try_run("status").1.contains("  running  "));
 }
 
 /// A cluster that is not whole any more, and holds keys: `create` leaves every node as it is.
@@ -226,7 +226,7 @@ fn servers_that_others_started_are_shown() {
     lab.run("create");
     lab.run(&format!("kill {}", lab.port + 5));
     let (good, shown) = status();
-    assert!(good && shown.matches("  runs  ").count() == 5, "{shown}");
+    assert!(good && shown.matches("  running  ").count() == 5, "{shown}");
     assert!(shown.contains(&format!("{}  down", lab.port + 5)), "{shown}");
 }
 

@@ -88,7 +88,7 @@ fn messages_are_in_the_current_language_unless_the_call_names_one() {
 fn selectors_and_line_breaks_add_no_whitespace() {
     assert_eq!(
         t!("cluster-manager-failed", output = "[ERR] a\n", status = "b"),
-        "that failed:\n[ERR] a\n`b` shows how they are now"
+        "that failed:\n[ERR] a\n`b` shows the current state"
     );
     for (file, start) in [("rdb", "7000 写不了快照，"), ("aof", "7000 写不了 AOF 文件，")]
     {

@@ -80,7 +80,7 @@ fn type_sheet(lesson: &str) {
         if line.contains(" -r -1 ") {
             second_terminal = Some(work.spawn(line.strip_prefix("slotscope ").unwrap()));
         } else if line.starts_with("slotscope verify") {
-            wait_for(line, "Your cluster is as the sheet leaves it", || type_line(line));
+            wait_for(line, "Your cluster matches the end of this sheet", || type_line(line));
             is_verified = true;
         } else {
             let shown = rows.peek().and_then(|row| row.strip_prefix("→ "));

@@ -58,7 +58,7 @@ fn a_server_started_by_hand_is_known_by_its_folder() {
     let port = lab.port;
     lab.run(&format!("kill {port}"));
     by_hand(&lab, port, &["redis.conf"]);
-    assert!(lab.run("start").contains(&format!("{port}: runs already")));
+    assert!(lab.run("start").contains(&format!("{port}: already running")));
     let (good, said) = lab.try_run("clean");
     assert!(!good && said.contains("nothing was removed"), "{said}");
     lab.run(&format!("pause {port}"));
@@ -180,7 +180,7 @@ fn a_password_is_read_from_the_file_or_the_environment() {
     // In one file: the others run, its replica cannot follow, and that is said.
     add(lab.port, "requirepass secret");
     assert_eq!(lab.run("start").matches(": ready").count(), 6);
-    let why = format!("{} cannot copy {}, which wants a password", lab.port + 3, lab.port);
+    let why = format!("{} cannot copy {}, which requires a password", lab.port + 3, lab.port);
     wait_for("the cause is told", PATIENCE, || lab.run("status").contains(&why).then_some(()));
     lab.run("stop");
     // Everywhere.

@@ -1,6 +1,6 @@
 ## slotscope lab
 
-lab-keep-window-open = Keep this window open while you use the lab.
+lab-keep-window-open = Keep this window open while you use the Lab.
 
 ## slotscope class: the results file
 

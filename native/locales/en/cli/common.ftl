@@ -5,7 +5,7 @@ press-enter-to-close = Press Enter to close this window.
 
 ## Process states and roles in the status tables
 
-state-running = runs
+state-running = running
 state-loading = loading
 state-no-answer = no answer
 state-paused = paused
@@ -24,7 +24,7 @@ process-stopped = { $port }: stopped
 process-killed = { $port }: killed
 process-not-running = { $port }: was not running
 process-ready = { $port }: ready, pid { $pid }
-process-already-running = { $port }: runs already, pid { $pid }
+process-already-running = { $port }: already running, pid { $pid }
 process-starting = { $port }: starting in { $folder }
 
 ## Status tables

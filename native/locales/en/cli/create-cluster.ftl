@@ -10,7 +10,7 @@ cluster-empty-folder = there are no nodes in the folder { $dir }: go to where yo
 cluster-health-pfail = PFAIL: { $suspected } of { $asked } suspect it
 cluster-health-fail = FAIL: { $failed } of { $asked } know it
 cluster-legend =
-    slots  A key's name says in which of the 16384 slots it is (slotscope sheet hash-slots)
+    slots  A key's name decides which of the 16384 slots it is in (slotscope sheet hash-slots)
     epoch  If two nodes claim the same slots, the higher number wins. A node that takes over
            slots gets a new one: six new nodes have used 1 to 6 (slotscope sheet epochs)
 cluster-column-node = node
@@ -19,30 +19,30 @@ cluster-column-epoch = epoch
 cluster-column-health = the others say
 cluster-no-node-answers = No node answers.
 cluster-not-created = They do not know each other yet: `slotscope create-cluster create`
-cluster-down = All nodes say: the cluster is down. They refuse all keys.
-cluster-partly-down = These refuse all keys for now: { $ports }. A node does so while it reaches at most half of the masters or misses a slot's, and a master for some seconds after it is back.
-cluster-ok-slot-moving = The cluster is ok. Slot { $slot } is changing hands right now.
+cluster-down = All nodes report that the cluster is down. They reject all reads and writes.
+cluster-partly-down = These nodes reject all reads and writes for now: { $ports }. That happens when a node cannot reach a majority of the masters, when a slot has no working master, and for a few seconds after a master rejoins.
+cluster-ok-slot-moving = The cluster is ok. Slot { $slot } is being handed over right now.
 cluster-ok = The cluster is ok: every slot has a master that answers.
 cluster-no-replica = No running replica for { $ports }: if { $count ->
         [one] it fails
        *[other] one of them fails
-    }, nobody can take over.
+    }, no server can take over.
 cluster-open-slot = Slot { $slot } is half moved. If nobody is moving it any more, run `slotscope cli --cluster fix 127.0.0.1:{ $port }`. By hand: slotscope repairs close-slot
 cluster-password-needed = A password is needed to ask { $ports }: set the variable { $variable }, or write `requirepass` into the redis.conf of its folder.
 cluster-disk-error = { $port } cannot write its { $file ->
         [rdb] snapshot
        *[aof] append only file
-    }, so it rejects writes (MISCONF). Is the disk full? Make room, and it goes on by itself; its log says why.
-cluster-masterauth-missing = { $replica } cannot copy { $master }, which wants a password. If { $master } has all the keys (slotscope repairs repair-replication): `slotscope cli -p { $replica } CONFIG SET masterauth` and the password of { $master }. Write the same into its redis.conf.
-cluster-node-loading = { $port } is still reading its data.
+    }, so it rejects writes (MISCONF). Is the disk full? Free some space, and the server recovers by itself. Its log has the details.
+cluster-masterauth-missing = { $replica } cannot copy { $master }, which requires a password. If { $master } has all the keys (slotscope repairs repair-replication): `slotscope cli -p { $replica } CONFIG SET masterauth` and the password of { $master }. Write the same into its redis.conf.
+cluster-node-loading = { $port } is still loading its data.
 cluster-node-no-answer = does not answer
 cluster-node-state = is { $process }
 cluster-failure-unnoticed = { $port } { $state }, and the others have not noticed yet.
 cluster-failover-pending = { $port } { $state }, and no replica has taken over its slots yet.
-cluster-stale-master-accepts = what it accepts now will be forgotten
-cluster-stale-master-rejects = it has noticed, and accepts nothing more. What it accepted since the cut will be forgotten, and applications that still ask it get errors
-cluster-slot-conflict = { $old } and { $new } claim the same slots. { $old } has the older claim: { $consequence }.
-cluster-unjoined-nodes = Not in the cluster yet: { $ports }. `slotscope cli --cluster add-node 127.0.0.1:{ $first } 127.0.0.1:{ $member }` adds { $first } as a master without slots; with `--cluster-slave` behind it, as a replica.
+cluster-stale-master-accepts = the writes that it accepts now will be lost
+cluster-stale-master-rejects = it has noticed, and now rejects writes. The writes that it accepted since the partition will be lost, and applications that still use it get errors
+cluster-slot-conflict = { $old } and { $new } claim the same slots. { $old } has the lower config epoch: { $consequence }.
+cluster-unjoined-nodes = Not in the cluster yet: { $ports }. `slotscope cli --cluster add-node 127.0.0.1:{ $first } 127.0.0.1:{ $member }` adds { $first } as a master without slots; with `--cluster-slave` at the end, as a replica.
 
 ## Why no failover happens
 
@@ -53,31 +53,31 @@ cluster-stale-replica = { $replica } does not take over for { $port }: it has no
 
 ## Events below the table of `watch`
 
-cluster-event-slot-moved = slot { $slot } went from { $from } to { $to }
-cluster-event-slots-moved = { $count } slots went from { $from } to { $to }
-cluster-event-up = the cluster answers its clients again
-cluster-event-demoted = { $change }: { $master } has the newer claim, and keeps the slots unless you type `slotscope cli -p { $port } CLUSTER FAILOVER`
+cluster-event-slot-moved = slot { $slot } moved from { $from } to { $to }
+cluster-event-slots-moved = { $count } slots moved from { $from } to { $to }
+cluster-event-up = the cluster is serving clients again
+cluster-event-demoted = { $change }: { $master } has the higher config epoch, and keeps the slots unless you type `slotscope cli -p { $port } CLUSTER FAILOVER`
 cluster-event-link-down = { $port } has no link to its master
 cluster-event-link-up = { $port } has a link to its master
-cluster-event-health = the others say of { $port }: { $health }
-cluster-event-down = CLUSTERDOWN: the cluster refuses all keys
+cluster-event-health = { $port }, as the others see it: { $health }
+cluster-event-down = CLUSTERDOWN: the cluster rejects all reads and writes
 cluster-and-separator = {" "}and{" "}
-cluster-event-down-no-majority = CLUSTERDOWN: without { $ports } there is no majority. Those who are left refuse all keys: the others might serve them elsewhere
-cluster-event-down-uncovered = CLUSTERDOWN: nobody has the slots of { $ports }, so all keys are refused, not only those (setting cluster-require-full-coverage: with `no`, the rest goes on)
+cluster-event-down-no-majority = CLUSTERDOWN: without { $ports } there is no majority. The remaining nodes reject all reads and writes, because they could be on the minority side of a partition
+cluster-event-down-uncovered = CLUSTERDOWN: the slots of { $ports } have no working master, so the whole cluster rejects reads and writes (with cluster-require-full-coverage no, the other slots keep working)
 
 ## Changing the membership
 
 cluster-not-running = no cluster is running in this folder, so nothing was changed. `{ $status }` shows what is missing
 cluster-node-unreachable = { $port } does not answer
-cluster-wait-timed-out = { $problem }. `{ $status }` shows how they are now
-cluster-unknown-port = the cluster has no server on port { $port }, but on { $ports }
+cluster-wait-timed-out = { $problem }. `{ $status }` shows the current state
+cluster-unknown-port = the cluster has no server on port { $port }. Its ports are { $ports }
 cluster-no-master-answers = no master answers
-cluster-all-nodes-needed = { $port } does not answer, and slots move only while all servers do. First run `{ $restart } { $port }`, or `{ $replace } { $port }` if its machine is gone
+cluster-all-nodes-needed = { $port } does not answer, and slots can move only while all servers answer. First run `{ $restart } { $port }`, or `{ $replace } { $port }` if its machine is gone
 cluster-slots-disagree = the servers do not agree on who owns the slots
 cluster-reshard-progress = { $moved } slots so far
 cluster-manager-failed =
     that failed:
-    { $output }`{ $status }` shows how they are now
+    { $output }`{ $status }` shows the current state
 
 ## `add`
 
@@ -86,19 +86,19 @@ cluster-add-not-a-master = { $port } is a replica itself, and only a master can 
 cluster-add-master-unreachable = { $port } does not answer, so a new replica could not copy it
 cluster-moving-slots = Moving { $count } slots to { $to }, with their keys.
 cluster-add-master-done = { $port } is a master with { $slots } slots.
-cluster-add-sync-pending = { $port } has not copied { $master } yet
+cluster-add-sync-pending = { $port } has not finished syncing with { $master }
 cluster-add-replica-done = { $port } is a replica of { $master }, and has its keys.
-cluster-add-meet-pending = { $port } and the others do not find each other
+cluster-add-meet-pending = { $port } has not completed its handshake with the others
 cluster-add-no-free-port = no port above { $last } is free
 
 ## `remove` and `replace`
 
-cluster-remove-foreign-node = { $port } was not started in this folder, so it stays. `slotscope cli --cluster del-node` takes any server out; for one that is gone, see slotscope repairs forget-node
-cluster-remove-last-node = { $port } is the last server of this folder that runs
+cluster-remove-foreign-node = { $port } was not started in this folder, so it stays. `slotscope cli --cluster del-node` removes any server; for one that is gone, see slotscope repairs forget-node
+cluster-remove-last-node = { $port } is the last running server of this folder
 cluster-remove-done = { $port } has left the cluster, and its files are removed.
-cluster-remove-replica-moved = Its replica { $replica } copies another master now. To take it out, too: { $remove } { $replica }
-cluster-replace-still-running = { $port } is still running, and `replace` is for a server whose machine is gone. `{ $kill } { $port }` plays that
-cluster-replace-port-taken = another program has the port of { $port } now. `{ $remove } { $port }`, then `{ $add } --of` and a master take another one
+cluster-remove-replica-moved = Its replica { $replica } follows another master now. To remove it, too: { $remove } { $replica }
+cluster-replace-still-running = { $port } is still running, and `replace` is for a server whose machine is gone. `{ $kill } { $port }` simulates that
+cluster-replace-port-taken = another program is using port { $port } now. To use a different port, run `{ $remove } { $port }`, then `{ $add } --of` with the port of a master
 cluster-replace-no-program = there is no program { $program }, so nothing was changed
 cluster-replace-forgotten = The old { $port } is forgotten, and its files are removed. A new, empty server takes its port.
 cluster-remove-add-first = First run `{ $add }`
@@ -109,5 +109,5 @@ cluster-remove-no-failover = no replica has taken over
 cluster-remove-only-copy =
     no running master has the keys of { $port }, so nothing was changed.
     { $reasons }
-cluster-remove-forget-incomplete = Not told, because they do not answer: { $ports }. If one of them comes back, run: { $call } CLUSTER FORGET { $id }
-cluster-remove-files-kept = Not from a server, so it stays in { $folder }: { $files }
+cluster-remove-forget-incomplete = These servers do not answer, so they still know the removed node: { $ports }. If one of them comes back, run: { $call } CLUSTER FORGET { $id }
+cluster-remove-files-kept = These files do not belong to a server, so they stay in { $folder }: { $files }

@@ -5,12 +5,12 @@ press-enter-to-close = 按回车键关闭窗口。
 
 state-running = 运行中
 state-loading = 加载中
-state-no-answer = 没有回答
-state-paused = 卡住
-state-down = 停了
+state-no-answer = 没有响应
+state-paused = 挂起
+state-down = 宕机
 role-master = 主节点
-role-replica-of-unknown = 副本（主节点不明）
-role-replica = { $master } 的副本
+role-replica-of-unknown = 从节点（主节点不明）
+role-replica = { $master } 的从节点
 role-sentinel = 哨兵
 role-sentinel-of = 哨兵：主节点是 { $master }
 role-without-link = { $role }，链路断开

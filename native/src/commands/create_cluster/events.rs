@@ -130,19 +130,19 @@ mod tests {
         );
         assert_eq!(messages[..2], ["7000 down", "7003 has no link to its master"]);
         assert!(
-            messages[2].starts_with("CLUSTERDOWN: nobody has the slots of 7000,"),
+            messages[2].starts_with("CLUSTERDOWN: the slots of 7000 have no working master,"),
             "{messages:?}"
         );
         let (gone, new) = (sample(7000, Down, Ok(&[])), sample(7003, Runs, Ok(&[(0, 5)])));
         let messages = poll(true, gone.clone(), new.clone());
         assert_eq!(
             messages,
-            ["7003 is master (was: replica of 7000)", "the cluster answers its clients again"]
+            ["7003 is master (was: replica of 7000)", "the cluster is serving clients again"]
         );
-        assert_eq!(poll(true, gone, new.clone()), ["6 slots went from 7000 to 7003"]);
+        assert_eq!(poll(true, gone, new.clone()), ["6 slots moved from 7000 to 7003"]);
         let messages = poll(true, sample(7000, Runs, Err(7003)), new.clone());
         assert_eq!(messages[0], "7000 runs");
-        assert!(messages[1].contains("(was: master): 7003 has the newer claim"), "{messages:?}");
+        assert!(messages[1].contains("(was: master): 7003 has the higher config"), "{messages:?}");
         assert!(poll(true, sample(7000, Runs, Err(7003)), new).is_empty());
     }
 
@@ -159,7 +159,7 @@ mod tests {
         for first in [1, 1, 2, 4] {
             assert!(poll(first).is_empty());
         }
-        assert_eq!(poll(4), ["3 slots went from 7000 to 7002"]);
+        assert_eq!(poll(4), ["3 slots moved from 7000 to 7002"]);
         assert!(poll(4).is_empty());
     }
 

@@ -215,7 +215,7 @@ mod tests {
             (master(7000, 1, "0-5460"), master(7003, 7, "0-5460"), master(7001, 2, "5461-16383"));
         let text = slot_conflict(&[&other, &new, &old]).unwrap();
         assert!(
-            text.starts_with("7000 and 7003 claim the same slots. 7000 has the older"),
+            text.starts_with("7000 and 7003 claim the same slots. 7000 has the lower"),
             "{text}"
         );
         assert_eq!(slot_conflict(&[&other, &new]), None);
@@ -255,13 +255,13 @@ mod tests {
         assert_eq!(
             table(&nodes),
             "node  process  role             slots      epoch  keys  the others say\n\
-             7000  runs     master           0-100      1      12    ok\n\
+             7000  running  master           0-100      1      12    ok\n\
              7001  down     master           101-16383  2      –     FAIL: 1 of 2 know it\n\
-             7002  runs     replica of 7001  –          2      3     ok\n\
+             7002  running  replica of 7001  –          2      3     ok\n\
              The cluster is ok: every slot has a master that answers.\n\
              Masters that answer: 1 of 2, and a replica needs the votes of 2 to take over. 7001 has to \
              come back.\n\
-             No running replica for 7000: if it fails, nobody can take over.\n\
+             No running replica for 7000: if it fails, no server can take over.\n\
              Slot 5 is half moved. If nobody is moving it any more, run `slotscope cli --cluster fix \
              127.0.0.1:7000`. By hand: slotscope repairs close-slot\n"
         );
@@ -270,10 +270,10 @@ mod tests {
         Lang::En.set_current();
         assert!(
             text.starts_with(
-                "节点  进程    角色         槽         纪元  键数  其他节点的看法\n\
-                 7000  运行中  主节点       0-100      1     12    正常\n\
-                 7001  停了    主节点       101-16383  2     –     已下线 FAIL：2 个里有 1 个知道\n\
-                 7002  运行中  7001 的副本  –          2     3     正常\n"
+                "节点  进程    角色           槽         纪元  键数  其他节点的看法\n\
+                 7000  运行中  主节点         0-100      1     12    正常\n\
+                 7001  宕机    主节点         101-16383  2     –     已下线（FAIL）：2 个里有 1 个知道\n\
+                 7002  运行中  7001 的从节点  –          2     3     正常\n"
             ),
             "{text}"
         );
@@ -303,7 +303,7 @@ mod tests {
         let text = summary(&nodes);
         assert!(text.starts_with("A password is needed to ask 7002: "), "{text}");
         assert!(text.contains("7000 cannot write its append only file"), "{text}");
-        assert!(text.contains("7001 cannot copy 7000, which wants a password"), "{text}");
+        assert!(text.contains("7001 cannot copy 7000, which requires a password"), "{text}");
         assert!(!text.contains("is ok"), "{text}");
         assert!(
             summary(&nodes[2..]).starts_with("A password is needed"),

@@ -228,8 +228,8 @@ mod tests {
             table(&nodes),
             "port   process  role                          keys  the sentinels say\n\
              6379   down     master                        –     ODOWN: enough of them consider it down\n\
-             6380   runs     replica of 6379               3     ok\n\
-             26379  runs     sentinel: the master is 6379  –     –\n\
+             6380   running  replica of 6379               3     ok\n\
+             26379  running  sentinel: the master is 6379  –     –\n\
              26380  down     sentinel                      –     ok\n\
              Applications that ask a sentinel are still sent to 6379, which does not answer.\n\
              1 of 2 sentinels answer: a failover needs the votes of 2, so there will be none.\n"
