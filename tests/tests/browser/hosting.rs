@@ -115,7 +115,7 @@ fn file_url_shows_serving_instructions() {
         page.goto(&address).await;
         let text = page.text(&id("missing")).await.unwrap();
         assert_eq!(text.matches("python3 -m http.server").count(), 2, "{text}");
-        assert!(text.contains("Redis Cluster") && text.contains("网页服务器"), "{text}");
+        assert!(text.contains("Redis Cluster") && text.contains("Web 服务器"), "{text}");
         assert!(!text.contains("switched off"), "{text}");
     });
 }

@@ -1,4 +1,4 @@
 ### Links that are added to the last screen of a lesson in the format of the first release.
 
 link-to-map = Choose another lesson
-link-to-lab = Go on in the lab
+link-to-lab = Continue in the Lab

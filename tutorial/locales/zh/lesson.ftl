@@ -1,2 +1,2 @@
 link-to-map = 看看其他课程
-link-to-lab = 到实验室里继续
+link-to-lab = 到实验台继续

@@ -1,11 +1,11 @@
 # Messages of the whole page. Commands, flags, error strings and log lines are never translated.
 
-screens = Screens
-keys = Keys
+screens = Site sections
+keys = Keyboard shortcuts
 close = Close
 theme-to-dark = Dark mode
 theme-to-light = Light mode
-typed-copy = Everything that was typed in this lesson, mistakes included. Read it before you run it.
+typed-copy = These are all the commands of this lesson, including those that failed. Read them before you run them.
 share-own = Copy it anyway
 share-all = { $n ->
     [one] Copy it with the other run
@@ -19,7 +19,7 @@ minutes = { $n } minutes
 run-title = About this run
 announce = { $seconds } seconds. { $what }
 situations = Situations
-versions-menu = Versions, and my servers
+versions-menu = Differences between versions
 to-wall = Show on a projector
 to-desk = Leave the projector view
 attach = Watch a real cluster
@@ -33,8 +33,8 @@ notice-link-partial = { $n ->
     [one] This link is damaged. Only the starting point and the first action could be restored.
    *[other] This link is damaged. Only the starting point and the first { $n } actions could be restored.
   }
-notice-quiet = Nothing more will happen by itself in the next minute. It's your turn.
-notice-lines-copied = Copied: everything that was typed in this lesson, mistakes included.
+notice-quiet = Nothing will change in the next minute unless you do something.
+notice-lines-copied = Copied all the commands of this lesson, including those that failed.
 notice-copied = Link copied. It opens this run at this moment.
 notice-copied-with = { $n ->
     [one] Link copied. It opens this run at this moment, and contains one other run.
@@ -48,13 +48,13 @@ notice-progress-old = Your progress in this lesson was saved by an older version
 notice-core = The simulated cluster could not start. Reload the page. ({ $error })
 notice-text-copied = The text is in the clipboard.
 notice-saved = No link was copied: this run is too long for one. It was saved as a file instead. To open it, go to “About this run” in the menu (•••).
-notice-unclear = One of the values does not fit. Choose two different servers, and a number within the limits.
+notice-unclear = These values cannot be used. Choose two different servers, and a number within the limits.
 notice-done = Done: { $what }.
-notice-failed = Error, or not finished: { $what }. Open “Commands” for details.
+notice-failed = Failed or did not finish: { $what }. The Terminal tab shows the output.
 
 explain = Explain a log
 explain-title = What is wrong with my cluster?
-explain-hint = Paste server logs, the output of CLUSTER NODES or INFO, or an error of your client; or drop the files here. They never leave your browser.
+explain-hint = Paste server logs, the output of CLUSTER NODES or INFO, or a client error, or drop the files here. They never leave your browser.
 explain-choose = Choose files
 explain-clear = Remove all
 explain-text = Pasted text
@@ -72,28 +72,28 @@ incident-back = Back to your logs
 map-begin = Start with lesson 1
 map-go-on = Continue with lesson { $n }
 map-again = Repeat lesson { $n }
-map-drills = An alert, a terminal, and a cluster that you cannot see. Find the cause and repair it.
+map-drills = You get an alert and a terminal. Find the cause and repair the cluster.
 
-luggage = Your progress in lessons and drills is saved in this browser only. Take it to another one:
+luggage = Your progress in lessons and drills is saved in this browser only. To transfer it to another browser:
 luggage-link = Copy a link
 luggage-file = Save a file
 luggage-open = Open a file
 luggage-copied = Link copied. Open it in the other browser: it adds your progress to what is there.
 luggage-saved = Saved as a file. In the other browser, choose “Open a file” at the bottom of this page.
-luggage-added = Progress added. Everything that you had achieved in this browser is still here.
+luggage-added = Progress added. Your earlier progress in this browser is still here.
 luggage-damaged = This link or file is incomplete, or holds no progress that this version can read. Nothing was changed. Copy or save it again.
 luggage-empty = There is no progress in this browser yet.
 
 change-vote-refused-master-up = if this voter had considered { $other } down (FAIL) before the request came
 change-vote-refused-already-voted = if this request had come before the other one, or in a later epoch
-change-vote-refused-epoch-behind = if { $subject } had heard of the newer epoch before it asked
-change-vote-refused-too-soon = if the request came after 2 × node-timeout
+change-vote-refused-epoch-behind = if { $subject } had known the newer epoch before it asked
+change-vote-refused-too-soon = if the request came after 2 × node timeout
 change-vote-refused-stale-claim = if { $subject } had known who owns these slots now
 change-failure-not-failed-no-quorum = one more report from a master with slots
 change-failure-not-failed-not-pfail-here = if { $subject } did not answer this server either
-change-failure-not-suspected = if { $subject } stayed silent for the rest of the node timeout
+change-failure-not-suspected = if { $subject } did not reply for the rest of the node timeout
 change-election-waits-master-not-fail = a majority of masters that consider its master down
-change-election-waits-delay = time: the delay has to pass
+change-election-waits-delay = waiting until the election delay is over
 change-election-waits-votes = votes of more than half of the masters
 change-election-waits-data-age = a larger cluster-replica-validity-factor
 change-serving-fail = an owner for every slot, and a majority of masters that can be reached
@@ -124,7 +124,7 @@ did-manage-del-node = server removed
 did-manage-rebalance = slots rebalanced
 
 wall-client = Keys in the slots of the dead server can be neither read nor written.
-wall-pfail = No answer for too long. It counts as down once a majority agrees.
+wall-pfail = The server did not reply within the node timeout. It counts as down once a majority agrees.
 wall-fail = A replica of { $subject } can ask for votes now. Until one has won, all servers reject requests.
 wall-elected = It tells the others that it owns the slots now, and all servers accept requests again.
 wall-say-kill = { $who } is dead.
@@ -134,7 +134,7 @@ wall-restart = Is it a master again?
 wall-say-client = The application gets an error.
 wall-say-fail = A majority of the masters agrees: { $subject } is down (FAIL).
 wall-election = Each master has one vote. The replica needs a majority.
-wall-demoted = An old master that comes back follows the new one.
+wall-demoted = An old master that comes back becomes a replica of the new one.
 
 repairs = Repair procedures
 repairs-lead = What to check first, the commands, and what can be lost. Tests follow each procedure on Redis 7.0, Redis 8.8 and Valkey 9.1.

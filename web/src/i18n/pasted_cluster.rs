@@ -76,7 +76,7 @@ mod tests {
         let [en, zh] = [Lang::En, Lang::Zh].map(Messages::new);
         let summary = "3 masters, 3 replicas, 16,384 slots; 7002 is down.";
         assert_eq!(summarize(&en, NODES).unwrap(), summary);
-        let summary = "3 个主节点，3 个副本，16384 个槽；其中 1 台停了：7002。";
+        let summary = "3 个主节点，3 个从节点，16384 个槽；其中 1 台宕机：7002。";
         assert_eq!(summarize(&zh, NODES).unwrap(), summary);
         assert_eq!(
             summarize(&en, "cluster_state:ok").unwrap_err().to_string(),
@@ -102,7 +102,7 @@ mod tests {
         );
         let twice = summarize(&en, &NODES.repeat(2)).unwrap();
         assert!(
-            twice.contains("2 answers. This is the view of 127.0.70.1:7000, from line 1."),
+            twice.contains("2 outputs. This is the view of 127.0.70.1:7000, from line 1."),
             "{twice}"
         );
     }
