@@ -8,58 +8,58 @@ versions-since = { $program } since { $from }
 versions-between = { $program } since { $from }, before { $to }
 
 forget = Forgetting a node
-    .redis = a node comes back unless CLUSTER FORGET reaches every server within one minute
+    .redis = gossip adds a removed node again unless CLUSTER FORGET reaches every server within one minute
     .redis-7-2 = CLUSTER FORGET on one server is enough: heartbeats tell the others
 
 one-vote = How often a master votes
-    .redis = within twice the node timeout (30 seconds by default), a master votes only once about the same failed master
-    .valkey-8-1 = a master votes once in each epoch, and does not wait between two votes about the same failed master
+    .redis = within twice the node timeout (30 seconds by default), a master votes only once to replace the same failed master
+    .valkey-8-1 = a master votes once in each epoch, and does not wait between two votes to replace the same failed master
 
 shutdown-failover = Failover on shutdown
-    .redis = a master that is shut down does not hand over first: send CLUSTER FAILOVER to its replica before
+    .redis = a master that is shut down does not hand over its slots, so send CLUSTER FAILOVER to its replica first
     .valkey-9 = SHUTDOWN FAILOVER hands over first; so does SIGTERM, with shutdown-on-sigterm failover
 
 second-failover = Taking over a second time
-    .redis = after an election, a server cannot start another one for four node timeouts (one minute by default). A manual failover to it within that time is undone, and writes hang for five seconds
+    .redis = after an election, a server cannot start another one for four node timeouts (one minute by default). A manual failover to it within that time is undone, and writes are paused for five seconds
     .valkey-8 = a server that has just handed over can take over again right away
 
 failover-back = Switching back after a failover
-    .redis = right after a failover, the new master does not know its replica yet: a manual failover back does nothing for some seconds
-    .redis-8-6 = a manual failover back works right away
+    .redis = right after a failover, the new master does not know its replica yet: for a few seconds, a manual failover to the old master has no effect
+    .redis-8-6 = a manual failover to the old master works right away
 
 refused-vote = Refused votes
-    .redis = a master that does not vote does not answer, either
-    .valkey-8 = a master that does not vote does not answer; since 8.0.5 it tells a replica with an old epoch the new one, so that it can ask again
+    .redis = a master that refuses to vote sends no answer
+    .valkey-8 = a master that refuses to vote sends no answer. Since 8.0.5, it sends the newer epoch to a replica with an outdated one, so that the replica can retry
 
 equal-replicas = Replicas with the same offset
-    .redis = replicas with the same offset have the same rank: a random delay decides which one asks first
-    .valkey-8 = of replicas with the same offset, the one with the smaller node ID asks first
+    .redis = replicas with the same offset have the same rank: a random delay decides which one asks for votes first
+    .valkey-8 = if replicas have the same offset, the one with the smaller node ID asks for votes first
 
 election-delay = The delay before an election
     .redis = a replica waits for half a second to one second before it asks for votes, and one second more for each replica that has more data
     .valkey-8-1 = a replica waits for half a second to one second, longer for each replica that has more data; if several masters have failed, their replicas take turns
-    .valkey-9 = replicas take turns to ask for votes, in steps that shrink with a node timeout below 15 seconds. Since 9.1, the one with the most data does not wait at all, once all replicas report the failure
+    .valkey-9 = replicas take turns to ask for votes, with shorter delays if the node timeout is below 15 seconds. Since 9.1, the one with the most data does not wait at all, once all replicas report the failure
 
 manual-timeout = The manual failover timeout
     .redis = a manual failover gives up after five seconds
     .valkey-8-1 = the setting cluster-manual-failover-timeout decides how long a manual failover may take (five seconds by default)
 
 who-reports = Which failure reports count
-    .redis = the suspicion of every master is noted, but only masters with slots make up the majority
-    .valkey-8 = only the suspicion of masters with slots is noted
+    .redis = failure reports from all masters are recorded, but the required majority is calculated from the masters that own slots
+    .valkey-8 = only failure reports from masters that own slots are recorded
 
 move-slots = Moving slots
     .redis = keys move one after the other, or a few at a time; meanwhile clients get ASK and TRYAGAIN
-    .redis-8-4 = whole ranges of slots can also move in one step, without ASK and TRYAGAIN: CLUSTER MIGRATION IMPORT, on the new owner
-    .valkey-9 = whole ranges of slots can also move in one step, without ASK and TRYAGAIN: CLUSTER MIGRATESLOTS, on the old owner
+    .redis-8-4 = whole ranges of slots can also move in one step, without ASK and TRYAGAIN: send CLUSTER MIGRATION IMPORT to the target
+    .valkey-9 = whole ranges of slots can also move in one step, without ASK and TRYAGAIN: send CLUSTER MIGRATESLOTS to the source
 
 two-failovers = Two manual failovers at once
-    .redis = of two manual failovers at the same moment, often only one succeeds: the other gives up after five seconds, and writes to its master wait until then
-    .valkey-8-1 = of two manual failovers at the same moment both succeed: the replica that did not win asks again right away
+    .redis = if two manual failovers start together, often only one succeeds: the other gives up after five seconds, and writes to its master wait until then
+    .valkey-8-1 = if two manual failovers start together, both succeed: the replica that loses the election retries right away
 
-vote-after-start = Voting right after a start
+vote-after-start = Voting right after startup
     .redis = a master can vote as soon as it has started
-    .valkey-9-1 = a master gives no vote in the first two seconds after its start
+    .valkey-9-1 = a master does not vote in the first two seconds after it starts
 
 replica-knows-move = Replicas during a slot migration
     .redis = a replica is not told that a slot of its master is moving, and never answers ASK or TRYAGAIN
