@@ -14,6 +14,8 @@ const press = async (button, isDone = () => true) => {
 
 (async () => {
   const [before, text] = [place(), lesson().innerText];
+  // On a phone, text that has scrolled lies behind the stage.
+  scrollTo(0, 0);
   const found = look().map((problem) => `${before}: ${problem}`);
   if (all('lesson-door').length > 0) return { found, isLast: true };
   const answers = all('lesson-answer');

@@ -351,7 +351,12 @@ fn progress_survives_changes_to_a_lesson() {
 /// While the world runs, the previous stop's text is out of date, so a caption replaces it.
 #[test]
 fn a_transition_has_its_own_caption() {
-    let (_, lesson) = lessons().into_iter().find(|(_, lesson)| lesson.id == "09").unwrap();
+    let (_, mut lesson) = lessons().into_iter().find(|(_, lesson)| lesson.id == "09").unwrap();
+    for screen in &mut lesson.screens {
+        screen.caption.clear();
+        screen.buttons.iter_mut().for_each(|button| button.caption.clear());
+        screen.quizzes.iter_mut().for_each(|quiz| quiz.caption.clear());
+    }
     let mut changed = lesson.clone();
     changed.screens[1].caption = vec![Span::Text { text: "Silence.".into() }];
     let captions = |lesson: Lesson| {

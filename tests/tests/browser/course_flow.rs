@@ -21,9 +21,9 @@ fn a_task_is_typed_the_lab_is_visited_and_progress_is_transferred() {
         go(&page, "#/learn/05?at=end").await;
         page.click(&with("lesson-door", &[("data-to", "lab")])).await;
         page.wait_for(&with("errand", &[("data-done", "false")])).await;
-        page.click(&id("form-cancel")).await;
-        page.wait_for(&id("group")).await;
-        assert_eq!(page.count(&id("group")).await, 2);
+        page.click(&id("panel-close")).await;
+        page.wait_for(&id("menu-cluster")).await;
+        assert_eq!(page.count(".lab-menus .lab-menu").await, 1);
         page.click(&id("all-tools")).await;
         press(&page, "settings", "set-timeout").await;
         page.wait_for(&with("form", &[("data-asks", "setting")])).await;

@@ -2,7 +2,7 @@
 
 use serde_json::json;
 use slotscope_tests::{
-    browser::{self, DESKTOP, Page, id, with},
+    browser::{self, DESKTOP, PHONE, Page, id, with},
     paths,
 };
 use slotscope_tutorial::load_dir;
@@ -213,4 +213,66 @@ fn bad_urls_and_bad_storage_are_reported() {
         page.wait_for(&notice("not-kept")).await;
         assert!(advance(&page, 1).await);
     });
+}
+
+/// The top and the bottom of an element in the window.
+async fn edges(page: &Page, selector: &str) -> (f64, f64) {
+    let script = "const box = document.querySelector(arguments[0]).getBoundingClientRect();
+        return [box.top, box.bottom];";
+    serde_json::from_value(page.run(script, vec![json!(selector)]).await).unwrap()
+}
+
+#[test]
+fn a_prediction_keeps_its_question_and_marks_both_answers() {
+    let lab = Lab::start();
+    let url = lab.url("en", "learn/05?at=ask").replace("motion=reduced", "motion=full");
+    browser::drive("prediction", &DESKTOP, |page| async move {
+        open(&page, &url, "en").await;
+        page.wait_for(&id("lesson-answer")).await;
+        let question = async || (page.text(".narration").await, edges(&page, ".narration").await);
+        let asked = question().await;
+        page.click(&with("lesson-answer", &[("data-value", "2")])).await;
+        page.wait_for(&with("lesson-choice", &[("data-chosen", "true")])).await;
+        assert_eq!(question().await, asked);
+        page.wait_for("[data-mark=wrong][data-chosen=true] p").await;
+        assert_eq!(question().await, asked);
+        assert_eq!(page.count(&id("lesson-choice")).await, 4);
+        page.wait_for(&format!("{}:focus", id("lesson-main"))).await;
+
+        let term = "[data-mark=right] .word";
+        page.click(term).await;
+        page.wait_for(".word:focus .word-note").await;
+        let script = "const word = document.querySelector(arguments[0]);
+            const tip = word.querySelector('.word-note').getBoundingClientRect(), box = word.getBoundingClientRect();
+            return Math.hypot(tip.left - box.left, tip.bottom - box.top);";
+        let distance = page.run(script, vec![json!(term)]).await.as_f64().unwrap();
+        assert!(distance < 16.0, "the tooltip is {distance} px from its word");
+    });
+}
+
+#[test]
+fn a_verdict_appears_below_the_buttons_and_in_view_with_the_stage() {
+    let lab = Lab::start();
+    for window in [DESKTOP, PHONE] {
+        let url = lab.url("en", "learn/05?at=turn");
+        browser::drive("verdict", &window, |page| async move {
+            open(&page, &url, "en").await;
+            for (buttons, state) in [(&["0", "1"][..], "failed"), (&["0", "2", "1"], "passed")] {
+                for (button, position) in buttons.iter().zip(1..) {
+                    let button = with("lesson-action", &[("data-action", button)]);
+                    page.click(&button).await;
+                    page.wait_for(&format!("{button} [aria-label='step {position}']")).await;
+                }
+                page.wait_for(&with("check", &[("data-state", state)])).await;
+                let (top, bottom) = edges(&page, &id("check")).await;
+                let height = page.run("return innerHeight", vec![]).await.as_f64().unwrap();
+                assert!(top > edges(&page, ".lesson-actions").await.1 && bottom <= height);
+                assert!(edges(&page, ".stage").await.0 >= 0.0);
+                page.click(&id("begin-again")).await;
+                page.wait_for(&with("check", &[("data-state", "open")])).await;
+                assert_eq!(page.count(&format!("{} i", id("press-order"))).await, 0);
+            }
+            page.wait_for(&with("check", &[("data-met", "true")])).await;
+        });
+    }
 }

@@ -5,34 +5,28 @@ stop = 。
 play = 播放
 pause = 暂停
 back = 上一屏
-forth = 继续
 skip = 跳过动画
-begin-again = 重来
-as-you-said = 你猜对了：{ $answer }。
-you-said = 你选的是「{ $answer }」。
-other-column = 不对，是另一边。
-it-was = 答案是「{ $answer }」。
-shortened = 实际 { $passes } 秒，这里 { $lasts } 秒放完
+shortened = 实际 { $passes } 秒，快进为 { $lasts } 秒
 news-lost = { $n ->
-   *[other] 有 { $n } 次写入，收到了 OK 却还是丢了。
+   *[other] 目前已有 { $n } 次已确认的写入丢失。
   }
-not-found = 这一屏要讲的事，这次没有发生。请回上一屏，或者从头开始本课（•••）。
+not-found = 这一屏要讲的事，这次没有发生。请回上一屏，或在 ••• 菜单中重新开始本课。
 working = 正在计算……
 hint = 给点提示
 n-seconds = { $n } 秒
-album-label = 不投票的理由：{ $of } 条里见过 { $n } 条
-task-left = 目前没问题，还要 { $seconds } 秒。
+album-label = 拒绝投票的原因：已找到 { $n }/{ $of }
+task-left = 目前一切正常，请让集群再运行 { $seconds } 秒。
 task-missed =
     { $lost ->
         [0] { $errors ->
-            [0] 这次没成功，
-           *[other] 有 { $errors } 次写入失败了，
+            [0] 这次尝试已无法达成目标。
+           *[other] 有 { $errors } 次写入失败。
         }
-       *[other] 有 { $lost } 次返回过 OK 的写入丢了，
-    }重新开始再试。
-took-over = { $port } 已经接替了。
-votes-unheard = 票投给它了，可它听不见。
-asks-nobody = 它没有请求投票：上一轮还没结束，或者没有主节点要它接替。请重新开始。
+       *[other] 有 { $lost } 次已确认的写入丢失。
+    }
+took-over = { $port } 已完成接管。
+votes-unheard = 主节点已经投票，但选票无法送达这个从节点。
+asks-nobody = 这个从节点没有发起选举：上一轮选举还没结束，或者没有需要接管的槽。请点「再试一次」。
 try-again = 再试一次
 
 lesson-loading = 正在打开……
@@ -42,3 +36,36 @@ lesson-screens = 本课各屏
 door-lesson = 第 { $n } 课
 door-lab = 到实验台，接着用这个集群
 door-lab-scene = 到实验台
+
+lesson-continue = 继续
+lesson-watch-again = 再看一遍
+lesson-place-short = { $n } / { $of }
+
+# 预测题
+
+choice-yours = 你的答案
+choice-chosen = 所选答案
+choice-correct = 正确答案
+choice-yours-correct = 答对了
+choice-was-right = 回答正确。答案是：{ $answer }
+choice-was-wrong = 回答错误。正确答案是：{ $answer }
+lesson-another-case = 换个情况再试
+sort-right = 答对了，刚才那条属于「{ $column }」
+sort-wrong = 不对，这一条不属于「{ $column }」
+
+# 任务
+
+verdict-new = 轮到你了
+verdict-open = 还没完成
+verdict-running = 正在执行……
+verdict-failed = 这次没有成功
+verdict-passed = 任务完成
+verdict-goal = 目标：
+lesson-skip-task = 先跳过
+lesson-resume-task = 完成这个任务
+lesson-another-way = 换一种做法
+lesson-hint-label = 提示：
+lesson-next-hint = 再给点提示
+lesson-press-number = 第 { $n } 步
+lesson-target-down = { $port } 已宕机
+lesson-reviewing = 你正在回看这一屏。请先用下方的按钮重新打开任务。

@@ -1,7 +1,7 @@
-//! The button that a clicker presses: the first main button that the lesson or the projector view shows.
+//! The button that a clicker presses: the next step of a lesson, or of the Lab on a projector.
 
 use slotscope_core::sim::Action;
-use slotscope_tutorial::{ActionButton, Check, Press, StopContent, plain_text};
+use slotscope_tutorial::{ActionButton, Check, Press, StopContent, lesson::TaskState, plain_text};
 
 use crate::{
     i18n::Messages,
@@ -50,27 +50,33 @@ impl Page {
         let (id, msg) = match stop.content {
             _ if lesson.transition.is_some() => ("skip", LessonMsg::SkipAnimation),
             _ if lesson.is_reviewing() && lesson.has_unfinished_task() => {
-                ("take-up", LessonMsg::ResumeTask)
+                ("lesson-resume-task", LessonMsg::ResumeTask)
             }
-            _ if lesson.is_reviewing() => ("forth", LessonMsg::Forward),
+            _ if lesson.is_reviewing() => ("lesson-continue", LessonMsg::Forward),
             StopContent::Asked(_) => return None,
             StopContent::Answered { quiz: 0, choice, right: Some(right) }
                 if choice != right && screen.quizzes.len() > 1 =>
             {
-                ("another-case", LessonMsg::Pressed(Press::SecondQuiz))
+                ("lesson-another-case", LessonMsg::Pressed(Press::SecondQuiz))
             }
             _ if !screen.next_links.is_empty() => return None,
             _ => {
                 let buttons = || screen.buttons.iter().enumerate();
                 let advancing = buttons().find(|(_, button)| button.task.is_none());
-                let mut shown =
-                    buttons().filter(|(_, button)| button.task.is_some()).chain(advancing);
+                // A clicker presses each button of an open task once, and then goes on.
+                let is_open = lesson.verdict().state == TaskState::Open;
+                let unused = buttons().filter(|(index, button)| {
+                    let is_unused = lesson.press_order(*index, None).is_empty();
+                    is_open && is_unused && button.task.is_some() && !button.is_reset()
+                });
+                let mut shown = unused.chain(advancing);
                 let first = shown.find_map(|(index, button)| self.action_button(index, button));
                 if first.is_some() || advancing.is_some() {
                     return first;
                 }
+                let skips = screen.tasks().next().is_some_and(|task| !lesson.is_ticked(task));
                 (
-                    if lesson.has_work_left() { "leave-open" } else { "go-on" },
+                    if skips { "lesson-skip-task" } else { "lesson-continue" },
                     LessonMsg::Pressed(Press::Next),
                 )
             }
@@ -83,18 +89,9 @@ impl Page {
         if button.inputs.first().is_some_and(|blank| blank.is_picker) {
             return None;
         }
-        let values = button.inputs.iter().enumerate().map(|(field, blank)| {
-            let value = self.lesson.fields.get(&(index, field)).or(blank.values.first());
-            (blank.name.clone(), value.cloned().unwrap_or_default())
-        });
-        let press = if button.actions.is_empty() {
-            Press::Next
-        } else {
-            Press::Button(index, values.collect())
-        };
         Some(MainButton {
             label: Label::Text(plain_text(&button.label)),
-            msg: LessonMsg::Pressed(press),
+            msg: LessonMsg::Pressed(self.lesson.press_of(index, button)),
         })
     }
 }

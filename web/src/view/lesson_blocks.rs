@@ -1,16 +1,28 @@
-//! Blocks that accompany lesson text: commands, the closing timeline, and the model's limitations.
+//! Blocks that accompany lesson text: signs, commands, the closing timeline, and the model's limitations.
 
-use slotscope_tutorial::{Screen as Step, Stop};
+use slotscope_tutorial::{Screen as Step, Stop, lesson::TaskState};
 use yew::prelude::*;
 
-use super::{ViewContext, prose::spans, terminal};
+use super::{ViewContext, icon::Icon, prose::spans};
 use crate::{i18n::format_seconds, t};
+
+/// Renders a circle that is empty, or has a cross or a tick. It always comes with a word.
+pub(super) fn sign(state: TaskState) -> Html {
+    let icon = match state {
+        TaskState::Open => None,
+        TaskState::Failed => Some(Icon::Close),
+        TaskState::Passed => Some(Icon::Check),
+    };
+    html! { <span class="lesson-sign">{ for icon.map(Icon::view) }</span> }
+}
 
 /// Renders the screen's commands, which go below the headline.
 pub(super) fn command(step: &Step) -> Html {
+    // A line must not break at the hyphen of an option.
+    let word = |word: &str| html! { <>{ " " }<span class="typed-word">{ word }</span></> };
     let lines = step.command.iter().map(|line| {
         let (first, rest) = line.split_once(' ').unwrap_or((line, ""));
-        html! { <>{ first.to_owned() }{ for rest.split(' ').map(terminal::unbreakable_arg) }{ "\n" }</> }
+        html! { <>{ first.to_owned() }{ for rest.split(' ').map(word) }{ "\n" }</> }
     });
     html! { if !step.command.is_empty() { <pre class="command"><code>{ for lines }</code></pre> } }
 }

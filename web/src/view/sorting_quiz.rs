@@ -1,41 +1,63 @@
-//! The sorting quiz: the two column headers are the answer buttons, and sorted facts appear below.
+//! The sorting quiz: a button for each column, the verdict on the last answer, and the facts sorted so far.
 
-use slotscope_tutorial::{Press, Quiz, Screen as Step, Span, Text, plain_text};
+use slotscope_tutorial::{Choice, Quiz, Screen, Stop, StopContent, lesson::TaskState, plain_text};
 use yew::prelude::*;
 
-use super::ViewContext;
-use crate::{
-    model::{LessonMsg, Msg},
-    t,
-};
+use super::{ViewContext, lesson::prediction::choice_button, lesson_blocks::sign, prose::spans};
+use crate::t;
 
-/// Explains why a fact belongs in the other column.
-pub(super) fn wrong_column_feedback(cx: ViewContext<'_>, quiz: &Quiz) -> Vec<Text> {
-    let wrong = quiz.choices.iter().find(|choice| !choice.is_right);
-    let no = [Span::Emphasis { text: t!(cx.messages, "other-column") }];
-    wrong.map(|choice| [&no[..], &choice.feedback].concat()).into_iter().collect()
-}
-
-/// Renders both columns with the facts before index `at`, or with all facts if it is `None`.
-pub(super) fn columns(cx: ViewContext<'_>, step: &Step, at: Option<usize>) -> Html {
-    let Some(first) = step.quizzes.first() else { return Html::default() };
-    let sorted = |column: usize| {
-        let is_here = move |fact: &&Quiz| fact.choices.get(column).is_some_and(|one| one.is_right);
-        let facts = step.quizzes.iter().take(at.unwrap_or(usize::MAX)).filter(is_here);
-        facts.map(|fact| html! { <li>{ plain_text(&fact.question) }</li> })
+/// Renders everything below the fact that is being sorted.
+pub(super) fn columns(cx: ViewContext<'_>, screen: &Screen, stop: &Stop) -> Html {
+    let Some(first) = screen.quizzes.first() else { return Html::default() };
+    let (sorted, open) = match stop.content {
+        StopContent::Asked(at) => {
+            (screen.quizzes.get(..at).unwrap_or_default(), screen.quizzes.get(at))
+        }
+        _ => (&screen.quizzes[..], None),
     };
-    let column = |(n, text): (usize, &Text)| {
-        let press = Msg::Lesson(LessonMsg::Pressed(Press::Answer(n)));
+    let columns = || first.choices.iter().enumerate();
+    let button = |(at, choice): (usize, &Choice)| {
+        choice_button(cx, at, html! { <span>{ plain_text(&choice.text) }</span> }, None)
+    };
+    let list = |(at, choice): (usize, &Choice)| {
+        let facts = sorted.iter().filter(|fact| fact.choices.get(at).is_some_and(|it| it.is_right));
         html! {
-            <div class="column">
-                if at.is_some() {
-                    <button class="answer" data-testid="lesson-answer" data-value={n.to_string()} data-guess={cx.page.frame_mode.is_guess(n).then_some("")} onclick={cx.on(press)}>{ plain_text(text) }</button>
-                } else {
-                    <b>{ plain_text(text) }</b>
-                }
-                <ul data-testid="sorted">{ for sorted(n) }</ul>
+            <div>
+                <h2>{ plain_text(&choice.text) }</h2>
+                <ul data-testid="sorted">{ for facts.map(|fact| html! { <li>{ plain_text(&fact.question) }</li> }) }</ul>
             </div>
         }
     };
-    html! { <>{ for first.choices.iter().map(|choice| &choice.text).enumerate().map(column) }</> }
+    let answered = if stop.is_missorted { open } else { sorted.last() };
+    html! {
+        <>
+            if open.is_some() { <div class="lesson-columns">{ for columns().map(button) }</div> }
+            <div class="lesson-caption" role="status">{ for answered.and_then(|fact| verdict(cx, stop, fact)) }</div>
+            if !sorted.is_empty() { <div class="lesson-columns">{ for columns().map(list) }</div> }
+        </>
+    }
+}
+
+/// Says whether `fact` went into the right column, and why.
+fn verdict(cx: ViewContext<'_>, stop: &Stop, fact: &Quiz) -> Option<Html> {
+    let column = |is_right| fact.choices.iter().find(|choice| choice.is_right == is_right);
+    let (right, wrong) = (column(true)?, column(false)?);
+    let (id, state, headline) = if stop.is_missorted {
+        (
+            "failed",
+            TaskState::Failed,
+            t!(cx.messages, "sort-wrong", column = plain_text(&wrong.text)),
+        )
+    } else {
+        (
+            "passed",
+            TaskState::Passed,
+            t!(cx.messages, "sort-right", column = plain_text(&right.text)),
+        )
+    };
+    Some(html! {
+        <div class="lesson-verdict" data-state={id} data-testid="outcome" data-right={(!stop.is_missorted).to_string()}>
+            { sign(state) }<h2>{ headline }</h2><p>{ spans(cx, stop, &wrong.feedback) }</p>
+        </div>
+    })
 }

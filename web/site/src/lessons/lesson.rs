@@ -9,6 +9,7 @@ use slotscope_web::{
     i18n::Messages,
     model::{Links, Route},
     t,
+    view::code_page,
 };
 use yew::prelude::*;
 
@@ -71,6 +72,10 @@ fn screen(screen: &Screen, w: &Messages, links: &Links) -> Html {
         <section id={screen.id.clone()}>
             <h2>{ &screen.title }</h2>
             { for screen.paragraphs.iter().map(|text| paragraph(text, links)) }
+            if let Some(code) = &screen.code {
+                { code_page::reasons(code, |text| spans(text, links)) }
+                { code_page::samples(code, w, links) }
+            }
             if !screen.timeline.is_empty() {
                 <ol>for moment in &screen.timeline { <li>{ spans(&moment.text, links) }</li> }</ol>
             }
@@ -101,6 +106,9 @@ fn quiz(quiz: &Quiz, w: &Messages, links: &Links) -> Html {
                     <summary>{ t!(w, "text-show-answer") }</summary>
                     <p class="text-right">{ "✓ " }{ spans(&right.text, links) }</p>
                     { paragraph(reason(quiz).unwrap_or(&right.feedback), links) }
+                    for wrong in quiz.choices.iter().filter(|it| !quiz.is_sort && !it.is_right && !it.feedback.is_empty()) {
+                        <p><b>{ "✗ " }{ spans(&wrong.text, links) }</b><br />{ spans(&wrong.feedback, links) }</p>
+                    }
                 </details>
             }
         </div>

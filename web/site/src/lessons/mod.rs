@@ -82,7 +82,7 @@ mod tests {
         for screen in &lesson.screens {
             assert_eq!(html.matches(&format!(" id=\"{}\"", screen.id)).count(), 1, "{}", screen.id);
         }
-        let (before, _) = html.split_once("no reason to suspect it").unwrap();
+        let (before, _) = html.split_once("so 7001 considers it healthy").unwrap();
         assert!(before.rfind("<details>") > before.rfind("</details>"));
     }
 

@@ -131,6 +131,7 @@ impl Page {
                 | LessonMsg::Back
                 | LessonMsg::Forward
                 | LessonMsg::ResumeTask
+                | LessonMsg::RetryTask
                 | LessonMsg::StartOver
                 | LessonMsg::FollowLink(_),
             ) => Some(FrameEvent::Blocked),

@@ -1,5 +1,7 @@
 //! Lessons in the page, without a browser.
 
+use slotscope_tutorial::lesson::TaskState;
+
 use super::*;
 
 /// A screen must never advance before it has been read.
@@ -134,6 +136,10 @@ fn a_manual_action_can_meet_a_check() {
     }
     assert!(page.lesson.player.as_ref().unwrap().ticks().contains("other"));
     assert!(page.deferred.iter().any(|cmd| matches!(cmd, Cmd::Store(..))));
+    assert_eq!(page.lesson.verdict().state, TaskState::Passed);
+    page.update(Msg::Lesson(page.lesson.retry_msg()));
+    play(&mut page, 1);
+    assert_eq!(page.lesson.verdict().state, TaskState::Open);
 }
 
 /// A skipped task is shown again on the next visit, and can still be done.
@@ -163,4 +169,51 @@ fn a_skipped_task_can_be_resumed() {
         page.update(Msg::Lesson(LessonMsg::SkipAnimation));
     }
     assert!(!page.lesson.has_unfinished_task());
+}
+
+fn at_screen(lesson: &str, screen: &str) -> Page {
+    let mut page = at_lesson(lesson, None);
+    page.update(Msg::UrlChanged(format!("#/learn/{lesson}?at={screen}")));
+    page.update(Msg::Lesson(LessonMsg::SkipAnimation));
+    page
+}
+
+#[test]
+fn a_task_without_a_reset_button_can_be_tried_again_and_keeps_its_tick() {
+    let mut page = at_screen("03", "pairs");
+    let opened = page.run.picture.digest;
+    // The second press is a double click. The third does not wait for the animation.
+    for (button, of) in [(1, "7002"), (1, "7002"), (0, "7001")] {
+        press(&mut page, Press::Button(button, vec![("of".into(), of.into())]));
+    }
+    assert_eq!([0, 1].map(|button| page.lesson.press_order(button, None)), [[2], [1]]);
+    assert_eq!(page.lesson.verdict().state, TaskState::Open);
+    page.update(Msg::Lesson(LessonMsg::SkipAnimation));
+    assert_eq!(page.lesson.verdict().state, TaskState::Passed);
+    page.update(Msg::Lesson(page.lesson.retry_msg()));
+    assert_eq!((page.lesson.verdict().state, page.run.picture.digest), (TaskState::Open, opened));
+    assert!(page.lesson.attempt().is_empty() && !page.lesson.has_unfinished_task());
+}
+
+#[test]
+fn a_button_cannot_kill_a_stopped_server() {
+    let mut page = at_screen("14", "turn");
+    let buttons = page.lesson.screen().unwrap().buttons.clone();
+    let kill = buttons.iter().position(|button| button.actions == ["kill 7006"]).unwrap();
+    assert_eq!(page.stopped_target(&buttons[kill], &Vec::new()), None);
+    press(&mut page, Press::Button(kill, Vec::new()));
+    page.update(Msg::Lesson(LessonMsg::SkipAnimation));
+    assert_eq!(page.stopped_target(&buttons[kill], &Vec::new()), Some(7006));
+}
+
+#[test]
+fn a_clicker_gets_past_a_task() {
+    let mut page = at_screen("05", "turn");
+    page.settings.reduced_motion = true;
+    for _ in 0..page.lesson.screen().unwrap().buttons.len() {
+        if let Some(button) = page.main_button() {
+            page.update(Msg::Lesson(button.msg));
+        }
+    }
+    assert_ne!(screen(&page), "turn");
 }

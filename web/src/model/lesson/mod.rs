@@ -4,6 +4,8 @@
 //! and changes the text only when the animation ends. Reviewing shows an earlier stop on a copy of
 //! its run, and changes nothing.
 
+mod task;
+
 use std::{
     collections::{BTreeMap, BTreeSet},
     rc::Rc,
@@ -11,13 +13,12 @@ use std::{
 
 use slotscope_core::sim::HostIdx;
 use slotscope_tutorial::{
-    ActionButton, Check, CheckReport, Lesson, LinkTarget, Player, Press, Screen, Stop, StopContent,
-    plain_text,
+    ActionButton, Check, Lesson, LinkTarget, Player, Press, Screen, Stop, StopContent, plain_text,
 };
 
 use super::{
     Cmd, Form, FormKind, LabTask, LessonMsg, LessonTerminal, Notice, Page, Progress, Route, Run,
-    Tab, Tempo, TempoReason, Transition,
+    Tempo, TempoReason, Transition,
 };
 use crate::{
     scene::reader_client::{self, Packet},
@@ -46,6 +47,8 @@ pub struct LessonState {
     pub is_computing: bool,
     /// The terminal beside a task.
     pub terminal: LessonTerminal,
+    /// The verdict on a screen of free play.
+    pub live_verdict: Option<task::LiveVerdict>,
     /// The server under the pointer.
     pub hovered_port: Option<u16>,
     /// Whether the pointer has moved since the text changed. Until then it only rests where the
@@ -107,12 +110,7 @@ impl LessonState {
     /// Whether the screen asks for more than reading and pressing Next.
     #[must_use]
     pub fn is_interactive(&self) -> bool {
-        let has_task = |screen: &Screen| screen.checks.iter().any(|check| !check.hints.is_empty());
-        let tasks =
-            |screen: &Screen| screen.buttons.iter().filter(|button| button.task.is_some()).count();
-        let is_interactive =
-            |screen: &Screen| screen.plan.is_free_play || has_task(screen) || tasks(screen) > 1;
-        self.screen().is_some_and(is_interactive)
+        self.screen().is_some_and(Screen::is_interactive)
     }
 
     /// Whether the lesson is passed: its last screen reached, and every needed check met.
@@ -141,16 +139,6 @@ impl LessonState {
             button.task.is_some() || button.inputs.iter().any(|blank| blank.is_picker)
         };
         self.screen().is_some_and(|screen| screen.buttons.iter().any(can_be_repeated))
-    }
-
-    /// Whether a task of this screen can no longer be met in this run.
-    #[must_use]
-    pub fn has_missed(&self) -> bool {
-        let is_missed = |check: &Check| {
-            let report = self.player.as_ref().and_then(|player| player.report(&check.id));
-            report.is_some_and(CheckReport::is_missed)
-        };
-        self.screen().is_some_and(|screen| screen.checks.iter().any(is_missed))
     }
 
     /// The last stop of the first screen that has an unfinished task.
@@ -247,7 +235,8 @@ impl Page {
                 self.lesson.hovered_port = port.filter(|_| self.lesson.has_pointer_moved);
             }
             LessonMsg::StartOver => return self.start_over(),
-            LessonMsg::ResumeTask => return self.resume_task(),
+            LessonMsg::ResumeTask => return self.rewind_to(self.lesson.shown),
+            LessonMsg::RetryTask => return self.retry_task(),
             LessonMsg::FollowLink(at) => return self.follow_link(at),
             LessonMsg::CopyCommands => {
                 let Some(player) = &self.lesson.player else { return Vec::new() };
@@ -318,6 +307,9 @@ impl Page {
     }
 
     pub(super) fn press(&mut self, press: &Press) -> Vec<Cmd> {
+        if self.lesson.interrupts_animation(press) {
+            self.finish_animation();
+        }
         if self.lesson.transition.is_some() || self.lesson.is_reviewing() {
             return Vec::new();
         }
@@ -422,6 +414,7 @@ impl Page {
     /// Applies the settings of the shown stop: its observer, its layers, and whether the clock
     /// runs.
     fn apply_stop_settings(&mut self) {
+        self.lesson.live_verdict = None;
         let Some((player, stop)) = self.lesson.player.as_ref().zip(self.lesson.stop()) else {
             return;
         };
@@ -448,19 +441,7 @@ impl Page {
     #[must_use]
     pub fn client_packet(&self) -> Option<Packet> {
         let motion = self.lesson.transition.as_ref()?;
-        let (frame, text) = (&self.run.scene.frame, self.run.scene.frame.font_size);
-        let (left, top, width, _) =
-            reader_client::client_box(frame, self.settings.narrow, self.settings.is_projected());
-        // Leave room for the values below a server.
-        let below = if self.run.details.values.is_empty() { 8.0 } else { text * 1.7 + 8.0 };
-        let travels = motion.current_request()?;
-        reader_client::packet_at(
-            &self.run.scene,
-            (left, top, width),
-            travels,
-            below,
-            motion.is_crowded(),
-        )
+        reader_client::packet_at(&self.run.scene, motion.current_request()?, motion.is_crowded())
     }
 
     fn start_over(&mut self) -> Vec<Cmd> {
@@ -472,24 +453,6 @@ impl Page {
             player.restore_ticks(ticks);
             let player = Some(player);
             self.lesson = LessonState { player, was_passed, ..LessonState::default() };
-            self.load_stop();
-        }
-        self.store_progress()
-    }
-
-    /// Returns to an unfinished task, and discards the presses after it.
-    fn resume_task(&mut self) -> Vec<Cmd> {
-        let at = self.lesson.shown;
-        let Some(player) = &self.lesson.player else { return Vec::new() };
-        let from = self.lesson.stop().map_or(0, |stop| stop.screen);
-        let ticks = retained_checks(player, from);
-        let lesson = Rc::new(player.lesson().clone());
-        self.lesson.was_passed = self.lesson.progress().passed;
-        // Each press made one stop.
-        let presses = player.presses().get(..at).unwrap_or_default();
-        if let Ok(mut player) = Player::replay(lesson, presses) {
-            player.restore_ticks(ticks);
-            (self.lesson.player, self.lesson.terminal) = (Some(player), LessonTerminal::default());
             self.load_stop();
         }
         self.store_progress()
@@ -518,8 +481,6 @@ impl Page {
                     None => {}
                 }
                 self.route = Route::Lab { run: None };
-                self.tab = if lab_task.needs_console { Tab::Console } else { Tab::Node };
-                self.group = lab_task.group.unwrap_or_default();
                 self.run.lab_task = Some(lab_task);
                 self.update_staging();
                 self.after_seek();
@@ -546,6 +507,7 @@ impl Page {
             let keep = self.store_progress();
             self.deferred.extend(keep);
         }
+        self.lesson.judge_free_play(self.run.sim.world());
     }
 
     pub(super) fn store_progress(&self) -> Vec<Cmd> {
