@@ -36,8 +36,7 @@ fn imported_cluster_fails_over_without_network_requests() {
     let nodes = fs::read_to_string(file).unwrap();
     browser::drive("own", &DESKTOP, |page| async move {
         open(&page, &url, "en").await;
-        press(&page, "cluster", "action-size").await;
-        page.click(&id("action-own")).await;
+        press(&page, "new", "action-own").await;
         page.wait_for(&id("own-text")).await;
         let before = requests(&page).await;
 

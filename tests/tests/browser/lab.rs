@@ -93,9 +93,17 @@ async fn counter(page: &Page, name: &str) -> u64 {
     page.number(&id(name), "data-value").await.unwrap_or(0)
 }
 
+/// Closes the open menu, which may cover a part of the stage.
+pub(crate) async fn close_menu(page: &Page) {
+    if page.count(".lab-menu-body").await > 0 {
+        page.click(".lab-header h1").await;
+    }
+}
+
 /// Selects a node and presses one of the buttons for it.
 pub(crate) async fn act_on_node(page: &Page, node: &str, action: &str) {
     let selected = with("node", &[("data-node", node), ("data-selected", "true")]);
+    close_menu(page).await;
     // Clicking a selected node would deselect it.
     if page.count(&selected).await == 0 {
         page.click(&with("node", &[("data-node", node)])).await;
@@ -135,7 +143,7 @@ async fn run_failover(page: Page, url: String, lang: &'static str) {
     await_seen(&page, "ballot", &owner, "data-votes", "2").await;
     assert!(page.number(&segment, "data-epoch").await.unwrap() > epoch_before, "the same epoch");
     let winner = with("node", &[("data-node", &owner)]);
-    assert_eq!(page.attr(&winner, "data-circle").await.as_deref(), Some("inner"));
+    assert_eq!(page.attr(&winner, "data-new-master").await.as_deref(), Some("true"));
 
     assert!(counter(&page, "ledger-errors").await > 0, "the application saw no error");
     let acked = counter(&page, "ledger-acked").await;

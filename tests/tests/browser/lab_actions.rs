@@ -5,8 +5,9 @@ use slotscope_tests::browser::{self, DESKTOP, Page, Window, id, with};
 
 use super::{
     Lab,
-    lab::{ALL_SLOTS, SCENARIO_TIMEOUT, act_on_node, digest, set_playing, set_time},
+    lab::{ALL_SLOTS, SCENARIO_TIMEOUT, act_on_node, close_menu, digest, set_playing, set_time},
     open,
+    screens::check_layout,
 };
 
 /// Six nodes that have not met yet.
@@ -33,12 +34,47 @@ async fn wait_for_output(page: &Page, expected: &str) {
     .await;
 }
 
-pub(crate) async fn press(page: &Page, group: &str, action: &str) {
-    page.click(&with("group", &[("data-group", group)])).await;
-    page.click(&id(action)).await;
+/// Opens a menu, and presses one of its entries.
+pub(crate) async fn press(page: &Page, menu: &str, action: &str) {
+    page.click(&id(&format!("menu-{menu}"))).await;
+    page.click(&format!(".lab-menu-body {}", id(action))).await;
 }
 
-async fn fill(page: &Page, field: u8, value: &str) {
+pub(crate) async fn wait_for_success(page: &Page, action: &str) {
+    let done = with("result", &[("data-action", action), ("data-state", "done")]);
+    page.wait_for_within(&done, SCENARIO_TIMEOUT).await;
+}
+
+/// Checks the layout of every tab, section and menu of the Lab, and of the forms in the menus.
+pub(crate) async fn check_lab_layout(page: &Page, problems: &mut Vec<String>) {
+    set_playing(page, false).await;
+    act_on_node(page, "7001", "action-move").await;
+    check_layout(page, "a form in the column", problems).await;
+    let tabs = ["tab-events", "tab-log", "tab-writes", "tab-matrix", "tab-console"];
+    for control in
+        ["panel-close", "section-more", "section-knows", "section-why"].into_iter().chain(tabs)
+    {
+        page.click(&id(control)).await;
+        check_layout(page, control, problems).await;
+    }
+    for (menu, entry) in [
+        ("new", "action-size"),
+        ("cluster", "action-join"),
+        ("network", "action-wall"),
+        ("programs", "action-program"),
+        ("settings", "set-timeout"),
+        ("view", "zoom-in"),
+        ("version", "version"),
+    ] {
+        page.click(&id(&format!("menu-{menu}"))).await;
+        check_layout(page, menu, problems).await;
+        page.click(&format!(".lab-menu-body {}", id(entry))).await;
+        check_layout(page, entry, problems).await;
+        close_menu(page).await;
+    }
+}
+
+pub(crate) async fn fill(page: &Page, field: u8, value: &str) {
     let field = with("form-gap", &[("data-gap", &field.to_string())]);
     page.select(&field, value).await;
 }
@@ -124,7 +160,7 @@ fn cluster_tutorial_works_with_buttons() {
     browser::drive("buttons", &DESKTOP, |page| async move {
         open_at_full_speed(&page, &url).await;
         press(&page, "cluster", "action-create").await;
-        wait_for_exit(&page).await;
+        wait_for_success(&page, "create").await;
         wait_for_full_coverage(&page).await;
 
         // The application follows MOVED redirects, like `redis-cli -c`.
@@ -133,7 +169,7 @@ fn cluster_tutorial_works_with_buttons() {
         fill(&page, 1, "7000").await;
         fill(&page, 2, "7001").await;
         page.click(&id("form-done")).await;
-        wait_for_exit(&page).await;
+        wait_for_success(&page, "move").await;
         page.wait_for(&with("segment", &[("data-from", "1000"), ("data-owner", "7000")])).await;
         assert_eq!(errors(&page).await, 0);
 
@@ -147,17 +183,17 @@ fn cluster_tutorial_works_with_buttons() {
         wait_for_replica(&page, "7004", "7000").await;
 
         press(&page, "cluster", "action-join").await;
+        fill(&page, 1, "as-replica").await;
         page.click(&id("form-done")).await;
-        wait_for_exit(&page).await;
+        wait_for_success(&page, "join").await;
         page.wait_for(&with("node", &[("data-node", "7006"), ("data-role", "replica")])).await;
         press(&page, "cluster", "action-leave").await;
         fill(&page, 0, "7006").await;
         page.click(&id("form-done")).await;
-        wait_for_exit(&page).await;
+        wait_for_success(&page, "leave").await;
 
-        page.click(&id("tab-console")).await;
-        page.click(&id("ready-line")).await;
-        wait_for_exit(&page).await;
+        close_menu(&page).await;
+        run_line(&page, "redis-cli --cluster check 127.0.0.1:7000").await;
         wait_for_output(&page, "[OK] All 16384 slots covered.").await;
         page.save_screenshot("buttons-end").await;
     });

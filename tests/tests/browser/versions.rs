@@ -21,7 +21,8 @@ fn chosen_version_is_saved_highlighted_and_compared() {
         // A lesson runs with Slotscope's own rules, and a version-dependent fact lists all
         // versions.
         open(&page, &lesson, "en").await;
-        page.wait_for(&with_version("like-sign", "slotscope")).await;
+        page.wait_for(&with_version("menu-version", "slotscope")).await;
+        assert_eq!(page.text(&id("menu-version")).await.unwrap(), "Version: Redis 7.0");
         page.click(&id("lesson-main")).await;
         let fact = with("fact", &[("data-fact", "shutdown-failover")]);
         page.wait_for(&format!("{fact} {}", id("fact-line"))).await;
@@ -40,8 +41,8 @@ fn chosen_version_is_saved_highlighted_and_compared() {
         // On the next visit, a new cluster behaves like the chosen version.
         open(&page, &lab_url, "zh").await;
         set_playing(&page, false).await;
-        page.click(&with_version("like-sign", "valkey-9")).await;
-        page.click(&with_version("like-beside", "redis-7.0")).await;
+        page.click(&with_version("menu-version", "valkey-9")).await;
+        page.click(&with_version("version-compare", "redis-7.0")).await;
         let dead = with("node", &[("data-node", "7002"), ("data-up", "false")]);
         let old = with_version("side", "redis-7.0");
         page.click(&format!("{old} {}", with("node", &[("data-node", "7002")]))).await;
@@ -53,7 +54,7 @@ fn chosen_version_is_saved_highlighted_and_compared() {
             page.wait_for(&format!("{} {dead}", with_version("side", version))).await;
         }
         page.click(&id("compare-end")).await;
-        page.wait_for(&with_version("like-sign", "valkey-9")).await;
+        page.wait_for(&with_version("menu-version", "valkey-9")).await;
 
         go(&page, "#/situations").await;
         page.click(&format!("{} {}", id("situations-versions"), id("situation"))).await;

@@ -44,6 +44,7 @@ fn each_denied_vote_has_a_counterfactual() {
         // Only the node that was told to forget the master does not know it.
         go(&page, "#/situations").await;
         page.click(&with("situation", &[("data-situation", "20-master-forgotten")])).await;
+        page.click(&id("menu-view")).await;
         for (observer, known) in [("7000", "false"), ("7001", "true")] {
             page.select(&id("eyes"), observer).await;
             page.wait_for(&with("node", &[("data-node", "7002"), ("data-known", known)])).await;

@@ -2,10 +2,14 @@
 
 use slotscope_core::sim::{Action, AppPlan, ClientPlan, HostIdx, NodePlan, pasted};
 
-use super::{Page, Run, addresses::Addresses, quick_actions::address};
+use super::{
+    Page, Run,
+    addresses::Addresses,
+    lab::{Goal, LabAction, Problem, Step},
+};
 use crate::{scene::Role, source::picture::Picture};
 
-/// Actions are grouped, so that at most six are shown at a time.
+/// The actions on one server are in the column. Each other group is a menu.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum ActionGroup {
     /// Actions on one server.
@@ -17,16 +21,14 @@ pub enum ActionGroup {
     Network,
     /// Applications that write.
     Apps,
-    /// Directives.
+    /// Directives and safety rules.
     Settings,
-    /// Safety rules of the protocol, and its invariants.
-    Rules,
 }
 
 impl ActionGroup {
     /// All, in their order.
-    pub const ALL: [Self; 6] =
-        [Self::Server, Self::Cluster, Self::Network, Self::Apps, Self::Settings, Self::Rules];
+    pub const ALL: [Self; 5] =
+        [Self::Server, Self::Cluster, Self::Network, Self::Apps, Self::Settings];
 
     /// The stable name that tests and messages use.
     #[must_use]
@@ -37,19 +39,18 @@ impl ActionGroup {
             Self::Network => "network",
             Self::Apps => "programs",
             Self::Settings => "settings",
-            Self::Rules => "rules",
         }
     }
 }
 
-/// The directives that the Lab can change, with values that demonstrate their effect.
-pub const SETTINGS: [(&str, &[&str]); 6] = [
-    ("cluster-node-timeout", &["1000", "2000", "5000", "15000"]),
-    ("cluster-require-full-coverage", &["yes", "no"]),
-    ("cluster-allow-reads-when-down", &["no", "yes"]),
-    ("cluster-migration-barrier", &["1", "2", "0"]),
-    ("cluster-replica-validity-factor", &["10", "0", "1"]),
-    ("cluster-replica-no-failover", &["no", "yes"]),
+/// The directives that the Lab can change, with the values that it accepts.
+pub const SETTINGS: [(&str, FormField); 6] = [
+    ("cluster-node-timeout", FormField::Number(100, 60_000)),
+    ("cluster-require-full-coverage", FormField::Value(&["yes", "no"])),
+    ("cluster-allow-reads-when-down", FormField::Value(&["no", "yes"])),
+    ("cluster-migration-barrier", FormField::Number(0, 10)),
+    ("cluster-replica-validity-factor", FormField::Number(0, 100)),
+    ("cluster-replica-no-failover", FormField::Value(&["no", "yes"])),
 ];
 
 /// An action that needs parameters.
@@ -131,7 +132,7 @@ pub enum FormField {
 const FAILOVER_MODES: &[&str] = &["with-master", "force", "takeover"];
 const MIGRATION_MODES: &[&str] = &["at-once", "key-by-key"];
 const ATOMIC_OPTION: &str = " --cluster-use-atomic-slot-migration";
-const ROLES: &[&str] = &["as-replica", "as-master", "as-stranger"];
+const ROLES: &[&str] = &["as-master", "as-replica", "as-stranger"];
 const KEYS: &[&str] = &["many-keys", "one-slot", "one-key"];
 const WAITS: &[&str] = &["no-wait", "wait-1"];
 const SCOPES: &[&str] = &["all-servers", "this-server"];
@@ -148,16 +149,14 @@ pub struct Form {
 /// The result of submitting a form.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Outcome {
-    /// Apply these actions at the same instant.
-    Apply(Vec<Action>),
+    /// Take these steps.
+    Steps(Vec<Step>),
     /// Start a new cluster: the number of masters, and of replicas per master.
     NewCluster(u16, u16),
     /// Start a new cluster with these nodes.
     PastedCluster(Vec<NodePlan>),
     /// Replay the run without this safety rule.
     DisableRule(String),
-    /// A field has an invalid value.
-    Invalid,
 }
 
 impl Form {
@@ -192,10 +191,15 @@ impl Form {
         let values = match asks {
             FormKind::Reshard => {
                 let from = master.or_else(|| other(None, Some(Role::Voter)));
-                let to = other(from, Some(Role::Empty)).or_else(|| other(from, Some(Role::Voter)));
+                let empty = other(from, Some(Role::Empty)).filter(|at| picture.is_up(*at));
+                let to = empty.or_else(|| other(from, Some(Role::Voter)));
+                let slots = from.map_or(1, |from| page.run.slot_count(from).min(1000));
                 let migration_mode = (page.run.setting("slotscope-like") == "valkey-9")
                     .then(|| MIGRATION_MODES[0].into());
-                ["1000".into(), port(from), port(to)].into_iter().chain(migration_mode).collect()
+                [slots.to_string(), port(from), port(to)]
+                    .into_iter()
+                    .chain(migration_mode)
+                    .collect()
             }
             FormKind::Failover => {
                 let replica = selected.filter(|at| role(*at) == Some(Role::Replica));
@@ -205,9 +209,10 @@ impl Form {
                 vec![port(replica.or(of_selected).or(any)), FAILOVER_MODES[0].into()]
             }
             FormKind::AddNode => {
-                let taken =
-                    picture.present_hosts().map(|at| picture.port(at)).max().unwrap_or(6999);
-                vec![(taken + 1).to_string(), ROLES[0].into()]
+                vec![
+                    page.run.next_port().to_string(),
+                    ROLES[if page.run.scene.voters == 0 { 2 } else { 0 }].into(),
+                ]
             }
             FormKind::RemoveNode => {
                 // Do not default to a selected master that owns slots.
@@ -216,8 +221,11 @@ impl Form {
                 vec![port(gone), port(other(gone, Some(Role::Voter)))]
             }
             FormKind::Replicate => {
-                let replica = selected.or_else(|| with(Role::Empty).next()).or(first);
-                vec![port(replica), port(other(replica, Some(Role::Voter)))]
+                let replica = selected
+                    .or_else(|| with(Role::Empty).chain(with(Role::Replica)).next())
+                    .or(first);
+                let old = replica.and_then(|at| page.run.scene.node(at)?.master);
+                vec![port(replica), port(other(old.or(replica), Some(Role::Voter)))]
             }
             FormKind::Size => vec!["3".into(), "1".into()],
             FormKind::PastedCluster => vec![page.pasted_nodes.clone()],
@@ -232,10 +240,14 @@ impl Form {
             }
             FormKind::App => vec!["100".into(), KEYS[0].into(), WAITS[1].into()],
             FormKind::Setting(at) => {
-                let (name, values) = SETTINGS[at.min(SETTINGS.len() - 1)];
-                let now = page.run.setting(name);
-                let next = values.iter().find(|value| **value != now).unwrap_or(&values[0]);
-                vec![(*next).to_string(), SCOPES[0].into()]
+                let name = SETTINGS[at.min(SETTINGS.len() - 1)].0;
+                let value = match page.run.setting(name).as_str() {
+                    "yes" => "no",
+                    "no" => "yes",
+                    number => number,
+                }
+                .to_owned();
+                vec![value, SCOPES[0].into()]
             }
         };
         Self { kind: asks, values }
@@ -255,7 +267,10 @@ impl Form {
         };
         match self.kind {
             FormKind::Reshard => vec![
-                FormField::Number(1, 16_384),
+                FormField::Number(
+                    1,
+                    self.host(page, 1).map_or(16_384, |from| page.run.slot_count(from).max(1)),
+                ),
                 with(&[Role::Voter]),
                 with(&[Role::Voter, Role::Empty]),
                 FormField::Choice(MIGRATION_MODES),
@@ -280,128 +295,168 @@ impl Form {
             }
             FormKind::Setting(at) => {
                 vec![
-                    FormField::Value(SETTINGS[at.min(SETTINGS.len() - 1)].1),
-                    FormField::Choice(SCOPES),
+                    SETTINGS[at.min(SETTINGS.len() - 1)].1.clone(),
+                    FormField::Choice(if page.run.selected.is_some() {
+                        SCOPES
+                    } else {
+                        &SCOPES[..1]
+                    }),
                 ]
             }
         }
     }
 
     /// Validates the values, and turns them into an outcome.
-    #[must_use]
-    pub fn outcome(&self, page: &Page) -> Outcome {
-        self.parse(page).unwrap_or(Outcome::Invalid)
-    }
-
-    fn parse(&self, page: &Page) -> Option<Outcome> {
-        let picture = &page.run.picture;
-        let text = |at: usize| self.values.get(at).map(|value| value.trim());
-        let fields = self.fields(page);
-        let number = |at: usize| {
-            let FormField::Number(min, max) = *fields.get(at)? else { return None };
-            text(at)?.parse::<u32>().ok().filter(|n| (min..=max).contains(n))
+    ///
+    /// # Errors
+    /// The action cannot work with these values, or in this state of the cluster.
+    pub fn outcome(&self, page: &Page) -> Result<Outcome, Problem> {
+        let run = &page.run;
+        run.obstacle(LabAction::Form(self.kind), None).map_or(Ok(()), Err)?;
+        self.check_fields(page)?;
+        let number = |at| self.text(at).parse::<u16>().map_err(|_| Problem::Unreadable);
+        let pair = |at| match (self.host(page, at)?, self.host(page, at + 1)?) {
+            (a, b) if a == b => Err(Problem::SameServer),
+            pair => Ok(pair),
         };
-        let port = |at: usize| u16::try_from(text(at)?.parse::<u32>().ok()?).ok();
-        let host = |at: usize| picture.by_port(port(at)?);
-        let two = || Some((host(0)?, host(1)?)).filter(|(a, b)| a != b);
-        let split_args = |line: String| line.split(' ').map(Into::into).collect::<Vec<String>>();
-        Some(match self.kind {
+        let apply = |action| vec![Step::Apply(vec![action])];
+        Ok(Outcome::Steps(match self.kind {
+            FormKind::Size => return Ok(Outcome::NewCluster(number(0)?, number(1)?)),
+            FormKind::PastedCluster => {
+                return parse_pasted_nodes(self.text(0))
+                    .map(Outcome::PastedCluster)
+                    .ok_or(Problem::Unreadable);
+            }
+            FormKind::DisableRule => return Ok(Outcome::DisableRule(self.text(0).into())),
             FormKind::Reshard => {
-                let (from, to) = port(1).zip(port(2)).filter(|(from, to)| from != to)?;
-                let migration_mode =
-                    if text(3) == Some(MIGRATION_MODES[0]) { ATOMIC_OPTION } else { "" };
-                Outcome::Apply(vec![Action::Manage(split_args(format!(
-                    "reshard {} --cluster-from {from} --cluster-to {to} --cluster-slots {} \
-                     --cluster-yes{migration_mode}",
-                    address(to),
-                    number(0)?
-                )))])
+                let (from, to) = pair(1)?;
+                let options = if self.text(3) == MIGRATION_MODES[0] { ATOMIC_OPTION } else { "" };
+                vec![run.reshard_step(from, to, number(0)?.into(), options)?]
             }
-            FormKind::Failover => {
-                let mode = match text(1)? {
-                    "force" => " FORCE",
-                    "takeover" => " TAKEOVER",
-                    _ => "",
-                };
-                let line = split_args(format!("CLUSTER FAILOVER{mode}"));
-                Outcome::Apply(vec![Action::Command(host(0)?, line)])
-            }
-            FormKind::AddNode => {
-                let port = u16::try_from(number(0)?).ok()?;
-                if picture.by_port(port).is_some() {
-                    return None;
-                }
-                let member = page.run.member_port().filter(|_| text(1) != Some("as-stranger"));
-                let slave = if text(1) == Some("as-replica") { " --cluster-slave" } else { "" };
-                let join = member.map(|member| {
-                    let line = format!("add-node {} {}{slave}", address(port), address(member));
-                    Action::Manage(split_args(line))
-                });
-                Outcome::Apply(core::iter::once(Action::Add(port)).chain(join).collect())
-            }
-            FormKind::RemoveNode => remove_node(page, host(0)?, host(1)?)?,
+            FormKind::Failover => fail_over(run, self.host(page, 0)?, self.text(1))?,
+            FormKind::AddNode => add_node(run, number(0)?, self.text(1))?,
+            FormKind::RemoveNode => pair(0).and_then(|(from, to)| run.remove_steps(from, to))?,
             FormKind::Replicate => {
-                let (replica, master) = two()?;
-                let line = split_args(format!("CLUSTER REPLICATE @{master}"));
-                Outcome::Apply(vec![Action::Command(replica, line)])
+                let (replica, master) = pair(0)?;
+                run.require_member(replica)?;
+                if run.slot_count(replica) > 0 {
+                    return Err(Problem::OwnsSlots(replica));
+                }
+                apply(command(replica, &format!("CLUSTER REPLICATE @{master}")))
             }
-            FormKind::Size => Outcome::NewCluster(
-                u16::try_from(number(0)?).ok()?,
-                u16::try_from(number(1)?).ok()?,
-            ),
-            FormKind::PastedCluster => Outcome::PastedCluster(parse_pasted_nodes(text(0)?)?),
-            FormKind::DisableRule => Outcome::DisableRule(text(0)?.into()),
             FormKind::Latency => {
-                let (a, b) = two()?;
-                Outcome::Apply(vec![Action::Latency(a, b, number(2)? * 1000)])
+                let (a, b) = pair(0)?;
+                apply(Action::Latency(a, b, u32::from(number(2)?) * 1000))
             }
             FormKind::PacketLoss => {
-                let (a, b) = two()?;
-                Outcome::Apply(vec![Action::Loss(a, b, u16::try_from(number(2)? * 10).ok()?)])
+                let (a, b) = pair(0)?;
+                apply(Action::Loss(a, b, number(2)? * 10))
             }
-            FormKind::OneWay => {
-                let (a, b) = two()?;
-                Outcome::Apply(vec![Action::Cut(a, b)])
+            FormKind::OneWay => pair(0).map(|(a, b)| apply(Action::Cut(a, b)))?,
+            FormKind::Machine => crash(&run.picture, &<[_; 2]>::from(pair(0)?))?,
+            FormKind::PastedMachine => {
+                let machine = pasted_machines(page).into_iter().find(|it| it.0 == self.text(0));
+                crash(&run.picture, &machine.ok_or(Problem::NoServer)?.1)?
             }
-            FormKind::Machine => crash(picture, &<[_; 2]>::from(two()?)),
-            FormKind::PastedMachine => crash(
-                picture,
-                &pasted_machines(page).iter().find(|(name, _)| Some(&**name) == text(0))?.1,
-            ),
             FormKind::App => {
-                Outcome::Apply(vec![Action::App(application(page, number(0)?, text(1), text(2)))])
+                apply(Action::App(application(page, number(0)?.into(), self.text(1), self.text(2))))
             }
             FormKind::Setting(at) => {
-                let (name, values) = SETTINGS.get(at)?;
-                let value = values.iter().find(|value| Some(**value) == text(0))?;
-                let line = split_args(format!("CONFIG SET {name} {value}"));
-                let only = page.run.selected.filter(|_| text(1) == Some("this-server"));
-                let targets: Vec<HostIdx> = match only {
-                    Some(only) => vec![only],
-                    None => picture.present_hosts().filter(|at| picture.is_up(*at)).collect(),
-                };
-                let set = |at| Action::Command(at, line.clone());
-                Outcome::Apply(targets.into_iter().map(set).collect())
+                let name = SETTINGS.get(at).ok_or(Problem::Unreadable)?.0;
+                let only = run.selected.filter(|_| self.text(1) == "this-server");
+                configure(run, only, &format!("CONFIG SET {name} {}", self.text(0)))?
             }
-        })
+        }))
+    }
+
+    fn check_fields(&self, page: &Page) -> Result<(), Problem> {
+        for (at, field) in self.fields(page).into_iter().enumerate() {
+            let text = self.text(at);
+            if let FormField::Number(min, max) = field
+                && !text.parse().is_ok_and(|n: u32| (min..=max).contains(&n))
+            {
+                return Err(Problem::OutOfRange(min, max));
+            }
+            // Roles can change while the form is open.
+            if let FormField::Server(ports) = field
+                && !text.parse().is_ok_and(|port| ports.contains(&port))
+            {
+                return Err(Problem::NoServer);
+            }
+        }
+        Ok(())
+    }
+
+    fn text(&self, at: usize) -> &str {
+        self.values.get(at).map_or("", |value| value.trim())
+    }
+
+    fn host(&self, page: &Page, at: usize) -> Result<HostIdx, Problem> {
+        let port = self.text(at).parse().ok();
+        port.and_then(|port| page.run.picture.by_port(port)).ok_or(Problem::NoServer)
     }
 }
 
+fn command(host: HostIdx, line: &str) -> Action {
+    Action::Command(host, line.split(' ').map(Into::into).collect())
+}
+
+fn fail_over(run: &Run, replica: HostIdx, mode: &str) -> Result<Vec<Step>, Problem> {
+    run.require_responsive(replica)?;
+    let line = match mode {
+        "force" => "CLUSTER FAILOVER FORCE",
+        "takeover" => "CLUSTER FAILOVER TAKEOVER",
+        _ => {
+            let master = run.scene.node(replica).and_then(|node| node.master);
+            master.map_or(Ok(()), |master| run.require_responsive(master))?;
+            "CLUSTER FAILOVER"
+        }
+    };
+    Ok(vec![Step::Apply(vec![command(replica, line)]), Step::Await(Goal::Promoted(replica))])
+}
+
+fn add_node(run: &Run, port: u16, role: &str) -> Result<Vec<Step>, Problem> {
+    if run.picture.by_port(port).is_some() {
+        return Err(Problem::PortTaken);
+    }
+    let mut steps = vec![Step::Apply(vec![Action::Add(port)])];
+    if role != "as-stranger" {
+        run.cluster_obstacle().map_or(Ok(()), Err)?;
+        steps.extend(
+            run.join_steps(port, if role == "as-replica" { " --cluster-slave" } else { "" }),
+        );
+    }
+    Ok(steps)
+}
+
+/// Sends a command to one server, or to all that answer.
+fn configure(run: &Run, only: Option<HostIdx>, line: &str) -> Result<Vec<Step>, Problem> {
+    let chosen = run.picture.present_hosts().filter(|at| only.is_none_or(|only| only == *at));
+    let targets = chosen.filter(|at| run.require_responsive(*at).is_ok());
+    let commands: Vec<Action> = targets.map(|at| command(at, line)).collect();
+    if commands.is_empty() {
+        run.require_responsive(only.unwrap_or(HostIdx(0)))?;
+    }
+    Ok(vec![Step::Apply(commands)])
+}
+
 /// Kills the servers at the same instant.
-fn crash(picture: &Picture, servers: &[HostIdx]) -> Outcome {
-    Outcome::Apply(
-        servers.iter().copied().filter(|at| picture.is_up(*at)).map(Action::Kill).collect(),
-    )
+fn crash(picture: &Picture, servers: &[HostIdx]) -> Result<Vec<Step>, Problem> {
+    let running = servers.iter().copied().filter(|at| picture.is_up(*at));
+    let kills: Vec<Action> = running.map(Action::Kill).collect();
+    match servers.first() {
+        Some(first) if kills.is_empty() => Err(Problem::Down(*first)),
+        _ => Ok(vec![Step::Apply(kills)]),
+    }
 }
 
 /// The plan of a new application: how often it writes, to which keys, and whether it waits for a
 /// replica.
-fn application(page: &Page, every_ms: u32, keys: Option<&str>, wait: Option<&str>) -> AppPlan {
-    let tag =
-        (keys != Some("many-keys")).then(|| format!("app{}", page.run.picture.ledgers.len() + 1));
-    let keys = if keys == Some("one-key") { 1 } else { 100 };
+fn application(page: &Page, every_ms: u32, keys: &str, wait: &str) -> AppPlan {
+    let tag = (keys != "many-keys").then(|| format!("app{}", page.run.picture.ledgers.len() + 1));
+    let keys = if keys == "one-key" { 1 } else { 100 };
     let client = ClientPlan { every_us: every_ms * 1000, keys, timeout_ms: 1000 };
-    AppPlan { client, tag, wait: u8::from(wait == Some("wait-1")) }
+    AppPlan { client, tag, wait: u8::from(wait == "wait-1") }
 }
 
 /// The nodes of a pasted cluster.
@@ -409,43 +464,7 @@ fn parse_pasted_nodes(text: &str) -> Option<Vec<NodePlan>> {
     pasted(text).ok().filter(|nodes| !nodes.is_empty())
 }
 
-/// Removes a node: first moves its slots, then makes the cluster forget it.
-fn remove_node(page: &Page, removed: HostIdx, recipient: HostIdx) -> Option<Outcome> {
-    let (port, to) = (page.run.picture.port(removed), page.run.picture.port(recipient));
-    if removed == recipient {
-        return None;
-    }
-    let owned = |segment: &&crate::scene::Segment| segment.owner == Some(removed);
-    let slots: u32 =
-        page.run.scene.ruler.iter().filter(owned).map(crate::scene::Segment::len).sum();
-    let mut line = String::new();
-    if slots > 0 {
-        line = format!(
-            "reshard {} --cluster-from {port} --cluster-to {to} --cluster-slots {slots} \
-             --cluster-yes && ",
-            address(to)
-        );
-    }
-    line.push_str(&format!("del-node {} {port}", address(to)));
-    Some(Outcome::Apply(vec![Action::Manage(line.split(' ').map(Into::into).collect())]))
-}
-
 impl Run {
-    /// Whether a link has added latency or packet loss.
-    #[must_use]
-    pub fn has_degraded_link(&self) -> bool {
-        let past = self.sim.world().journal().iter().rev().filter(|e| e.at <= self.picture.now);
-        past.map(|entry| &entry.action)
-            .take_while(|action| !matches!(action, Action::Heal))
-            .any(|action| matches!(action, Action::Latency(..) | Action::Loss(..)))
-    }
-
-    /// A server of the cluster, if there is a cluster.
-    fn member_port(&self) -> Option<u16> {
-        let owner = self.scene.ruler.iter().find_map(|segment| segment.owner);
-        owner.map(|owner| self.picture.port(owner))
-    }
-
     /// The value of a directive on the selected server, or on the first that runs.
     #[must_use]
     pub fn setting(&self, name: &str) -> String {

@@ -16,8 +16,6 @@ pub struct LabTask {
     pub is_done: bool,
     /// The group of actions to show besides [`ActionGroup::Server`]; `None` shows all.
     pub group: Option<ActionGroup>,
-    /// Whether the task needs the console.
-    pub needs_console: bool,
     runner: Option<CheckRunner>,
 }
 
@@ -30,12 +28,10 @@ impl LabTask {
             Some("move") => Some(ActionGroup::Cluster),
             _ => Some(ActionGroup::Server),
         };
-        let types = door.tools.as_deref() == Some("commands");
         Self {
             link_index: at,
             is_done: false,
             group: needs,
-            needs_console: types,
             runner: CheckRunner::new(iter::once(&check)).ok(),
         }
     }

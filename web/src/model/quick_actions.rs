@@ -2,7 +2,10 @@
 
 use slotscope_core::sim::{Action, HostIdx};
 
-use crate::{scene::id_of, source::picture::Picture};
+use crate::{
+    scene::{NodeGlyph, id_of},
+    source::picture::Picture,
+};
 
 /// An action without a form. It applies to the selected node or to the whole cluster.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -13,6 +16,16 @@ pub enum QuickAction {
     Restart,
     /// Freeze the process (SIGSTOP), or unfreeze it.
     Freeze,
+    /// Fill its disk.
+    FillDisk,
+    /// Add a server without peers to the cluster.
+    Join,
+    /// Start a master and a replica, and move slots to them.
+    AddShard,
+    /// Finish interrupted slot migrations.
+    Fix,
+    /// Stop the cluster manager.
+    Stop,
     /// Make room on its full disk.
     FreeDisk,
     /// Start or cancel choosing the sides of a partition.
@@ -37,13 +50,42 @@ pub enum QuickAction {
     Redo,
 }
 
+impl QuickAction {
+    /// The name in message ids and test ids, when it is applied to `server`.
+    #[must_use]
+    pub fn id(self, server: Option<&NodeGlyph>) -> &'static str {
+        match self {
+            Self::Kill => "kill",
+            Self::Restart => "restart",
+            Self::Freeze if server.is_some_and(|node| node.frozen) => "thaw",
+            Self::Freeze => "freeze",
+            Self::FillDisk => "fill-disk",
+            Self::Join => "meet",
+            Self::AddShard => "add-shard",
+            Self::Fix => "fix",
+            Self::Stop => "stop",
+            Self::FreeDisk => "free-disk",
+            Self::Partition => "wall",
+            Self::Link => "link",
+            Self::Heal => "heal",
+            Self::Create => "create",
+            Self::Rebalance => "balance",
+            Self::RestartAll => "restart-all",
+            Self::Remove => "off",
+            Self::StopApp => "program-ends",
+            Self::Undo => "undo",
+            Self::Redo => "redo",
+        }
+    }
+}
+
 /// A side of a partition.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Side {
-    /// The side of the application.
+    /// The servers that stay.
     #[default]
     Near,
-    /// The other side.
+    /// The servers that are cut off.
     Far,
 }
 

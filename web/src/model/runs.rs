@@ -9,7 +9,7 @@ use slotscope_core::{
 use slotscope_tutorial::{Situation, lesson::SituationKind};
 
 use super::{
-    Cmd, Notice, Page, Route, Run, Tab, VersionMsg, WhyQuestion, url::without_number, versions,
+    Cmd, Notice, Page, Route, Run, VersionMsg, WhyQuestion, url::without_number, versions,
 };
 use crate::source::{
     branches::Branches,
@@ -100,7 +100,6 @@ impl Page {
         if self.run.branches.switch_to(id, &mut self.run.sim) {
             self.playback.playing = false;
             self.run.retried_loss = None;
-            self.run.equivalent_commands.clear();
             self.run.question = self.run.cards.get(&id).copied();
             self.after_seek();
         }
@@ -179,7 +178,6 @@ impl Page {
             Ok(sim) => {
                 self.switch_run(sim);
                 self.playback.zoom_s = 0;
-                self.tab = if chosen.about.is_some() { Tab::Why } else { Tab::Node };
                 self.run.question = chosen.about.map(WhyQuestion::from);
                 // Branches from another question would be confusing.
                 if had_question || chosen.about.is_some() {

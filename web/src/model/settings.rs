@@ -5,12 +5,7 @@ use slotscope_core::config::Version;
 use super::Cmd;
 use crate::{
     i18n::Lang,
-    scene::{
-        layout::{
-            DESKTOP, Frame, LAB, LAB_PHONE, LAB_PROJECTOR, PHONE, PHONE_SLOTS_ONLY, PROJECTOR,
-        },
-        sentinels::{self, SplitLayout},
-    },
+    scene::Device,
 };
 
 /// Light or dark.
@@ -57,6 +52,8 @@ pub struct Settings {
     pub reduced_motion: bool,
     /// The window is that of a phone or a small tablet.
     pub narrow: bool,
+    /// The width and height of the stage in CSS pixels, once it has been measured.
+    pub stage_size: Option<(u16, u16)>,
     /// The timeline has a lane for each server.
     pub lanes: bool,
     /// The version that the reader runs, if they have chosen one.
@@ -80,34 +77,13 @@ impl Settings {
         self.projector && !self.narrow
     }
 
-    /// The dimensions of the Lab's stage, which leaves room for the timeline.
+    /// What the stage is shown on.
     #[must_use]
-    pub const fn lab_frame(&self) -> &'static Frame {
+    pub const fn device(&self) -> Device {
         match (self.is_projected(), self.narrow) {
-            (true, _) => &LAB_PROJECTOR,
-            (false, true) => &LAB_PHONE,
-            (false, false) => &LAB,
-        }
-    }
-
-    /// The dimensions of a stage that shows a cluster beside a Sentinel deployment.
-    #[must_use]
-    pub const fn pair(&self) -> &'static SplitLayout {
-        match (self.is_projected(), self.narrow) {
-            (true, _) => &sentinels::PROJECTOR,
-            (false, true) => &sentinels::PHONE,
-            (false, false) => &sentinels::DESKTOP,
-        }
-    }
-
-    /// The dimensions of the stage in this window. On a phone, a stage without servers is lower.
-    #[must_use]
-    pub const fn frame(&self, has_servers: bool) -> &'static Frame {
-        match (self.is_projected(), self.narrow) {
-            (true, _) => &PROJECTOR,
-            (false, true) if has_servers => &PHONE,
-            (false, true) => &PHONE_SLOTS_ONLY,
-            (false, false) => &DESKTOP,
+            (true, _) => Device::Projector,
+            (false, true) => Device::Phone,
+            (false, false) => Device::Desk,
         }
     }
 }

@@ -3,9 +3,9 @@
 use slotscope_core::sim::{Action, HostIdx, Plan};
 
 use super::{
-    Cmd, Form, FormKind, FormMsg, Notice, Page, QuickAction, Side, Tool,
-    lab_actions::{self, ActionGroup},
-    quick_actions::address,
+    Form, FormKind, FormMsg, Page, QuickAction, SETTINGS, Side, Tool, WhyQuestion,
+    lab::{Goal, LabAction, Operation, Step},
+    lab_actions::Outcome,
 };
 use crate::source::sim::{lab_plan, sized_lab_plan};
 
@@ -22,158 +22,193 @@ impl Page {
             }
             Tool::Link(from) if *from != host => {
                 let from = *from;
-                self.run.tool = Tool::None;
-                let cut =
-                    |pair: &(HostIdx, HostIdx)| *pair == (from, host) || *pair == (host, from);
-                if self.run.picture.cuts.iter().any(cut) {
-                    self.act(Action::Join(from, host));
-                    self.act(Action::Join(host, from));
-                } else {
-                    self.act(Action::Cut(from, host));
-                    self.act(Action::Cut(host, from));
-                }
-                // In a lesson, the next link starts at the next node that is clicked.
-                if !self.route.shows_all() {
-                    self.run.selected = None;
-                }
+                self.toggle_link(from, host);
             }
             // A second click on the same node does not complete the link.
             Tool::Link(_) => {}
-            Tool::PickNode(QuickAction::Link) => {
-                self.run.tool = Tool::Link(host);
-                self.run.selected = Some(host);
-            }
             Tool::PickNode(action) => {
                 let action = *action;
                 self.run.tool = Tool::None;
                 self.run.selected = Some(host);
                 self.apply_quick_action(action);
+                self.lab.focus_panel();
             }
             Tool::None => {
                 self.run.selected = if self.run.selected == Some(host) { None } else { Some(host) };
-                // The displayed command was for another node.
-                self.run.equivalent_commands.clear();
-                // Show the actions for the selected node.
-                self.group = ActionGroup::Server;
+                // The results were about another node. A lost write stays, so that it can be rescued.
+                self.run.operations.retain(Operation::is_running);
+                self.run.question.take_if(|card| !matches!(card, WhyQuestion::LostWrite(..)));
                 self.run.form = None;
             }
         }
     }
 
+    fn toggle_link(&mut self, a: HostIdx, b: HostIdx) {
+        self.run.tool = Tool::None;
+        let (name, actions) =
+            if self.run.picture.cuts.iter().any(|cut| [(a, b), (b, a)].contains(cut)) {
+                ("link-join", vec![Action::Join(a, b), Action::Join(b, a)])
+            } else {
+                ("link", vec![Action::Cut(a, b), Action::Cut(b, a)])
+            };
+        self.start_operation(name, self.ports(&[a, b]), Ok(vec![Step::Apply(actions)]));
+        self.lab.focus_panel();
+        // In a lesson, the next link starts at the next node that is clicked.
+        if !self.route.shows_all() {
+            self.run.selected = None;
+        }
+    }
+
+    pub(super) fn confirm_partition(&mut self) {
+        let Some(mut groups) = self.run.tool.groups() else { return };
+        self.run.tool = Tool::None;
+        let cut_off = self.ports(&groups[1]).join(", ");
+        if self.route.shows_all() {
+            self.run.selected = groups[1].first().copied();
+        }
+        // Applications are in the first group.
+        if core::mem::take(&mut self.lab.cuts_off_apps) {
+            groups.reverse();
+        }
+        let step = Step::Apply(vec![Action::Partition(groups)]);
+        self.start_operation("wall", vec![cut_off], Ok(vec![step]));
+        self.lab.focus_panel();
+    }
+
+    fn ports(&self, hosts: &[HostIdx]) -> Vec<String> {
+        hosts.iter().map(|host| self.run.picture.port(*host).to_string()).collect()
+    }
+
     pub(super) fn dismiss(&mut self) {
         if self.overlay.is_some() {
             self.overlay = None;
-        } else if self.run.tool != Tool::None {
-            self.run.tool = Tool::None;
-        } else if self.run.form.is_some() {
-            self.run.form = None;
+        } else if self.lab.menu.is_some() {
+            self.cancel_input();
+            self.lab.close_menu();
+        } else if self.run.tool != Tool::None || self.run.form.is_some() {
+            self.cancel_input();
+            self.lab.focus_actions();
+        } else if self.run.question.take().is_some() {
+            self.lab.focus_actions();
         } else {
             self.run.selected = None;
         }
     }
 
     pub(super) fn apply_quick_action(&mut self, action: QuickAction) {
-        let machine = |p: &Self, h: HostIdx| p.run.picture.hosts.get(usize::from(h.0)).cloned();
-        let chosen = self.run.selected.and_then(|h| machine(self, h).map(|state| (h, state)));
-        match (action, chosen) {
-            (QuickAction::Kill, Some((host, state))) if state.up => self.act(Action::Kill(host)),
-            (QuickAction::Restart, Some((host, state))) if !state.up => {
-                self.act(Action::Restart(host));
+        self.apply_to(action, self.run.selected);
+    }
+
+    /// Applies an action. If it needs a server and `host` is `None`, the user is asked for one.
+    pub(super) fn apply_to(&mut self, action: QuickAction, host: Option<HostIdx>) {
+        use QuickAction as Q;
+        let run = &self.run;
+        let node = host.and_then(|host| run.scene.node(host)).filter(|node| !node.is_removed);
+        let host = node.map(|node| node.host);
+        let mut args = self.ports(host.as_slice());
+        let apply = |action| Step::Apply(vec![action]);
+        let steps = match (action, host) {
+            (Q::Undo, _) => return self.undo(),
+            (Q::Redo, _) => return self.redo(),
+            (Q::Stop, _) => return self.stop_manager(),
+            (Q::Partition, _) => return self.toggle_partition_tool(),
+            (Q::Link, Some(host)) => return self.run.tool = Tool::Link(host),
+            (Q::Kill, Some(host)) => vec![apply(Action::Kill(host))],
+            (Q::Restart, Some(host)) => {
+                vec![apply(Action::Restart(host)), Step::Await(Goal::Running(host))]
             }
-            (QuickAction::Freeze, Some((host, state))) if state.up => {
-                self.act(if state.frozen { Action::Thaw(host) } else { Action::Freeze(host) });
+            (Q::Freeze, Some(host)) if node.is_some_and(|it| it.frozen) => {
+                vec![apply(Action::Thaw(host))]
             }
-            (QuickAction::FreeDisk, Some((host, _))) => self.act(Action::DiskFull(host, false)),
-            (QuickAction::Partition, _) => {
-                self.run.tool = match self.run.tool {
-                    Tool::Partition(_) => Tool::None,
-                    Tool::None | Tool::Link(_) | Tool::PickNode(_) => {
-                        let mut sides = vec![Side::Near; self.run.picture.hosts.len()];
-                        if let Some(side) =
-                            self.run.selected.and_then(|h| sides.get_mut(usize::from(h.0)))
-                        {
-                            *side = Side::Far;
-                        }
-                        Tool::Partition(sides)
-                    }
-                };
-            }
-            (QuickAction::Heal, _) => self.act(Action::Heal),
-            (QuickAction::Undo, _) => {
-                self.run.save_card();
-                if self.run.branches.undo(&mut self.run.sim) {
-                    self.run.invalidate_card();
-                    self.playback.playing = false;
-                    self.run.equivalent_commands.clear();
-                    self.after_seek();
-                }
-            }
-            (QuickAction::Redo, _) => {
-                if self.run.branches.redo(&mut self.run.sim) {
-                    self.run.question = self.run.cards.get(&self.run.branches.current.id).copied();
-                    self.after_seek();
-                }
-            }
-            (QuickAction::Create, _) => {
-                let up = self.run.picture.present_hosts().filter(|at| self.run.picture.is_up(*at));
-                let all: Vec<String> = up.map(|at| address(self.run.picture.port(at))).collect();
-                let replicas = if all.len() < 6 { "0" } else { "1" };
-                let mut args = vec!["create".to_owned()];
-                args.extend(all);
-                args.extend(["--cluster-replicas", replicas, "--cluster-yes"].map(Into::into));
-                self.run_manager(args);
-            }
-            (QuickAction::Rebalance, _) => {
-                let entry = self.run.picture.present_hosts().find(|at| self.run.picture.is_up(*at));
-                let entry = entry.map_or(7000, |at| self.run.picture.port(at));
-                let args = ["rebalance", &address(entry), "--cluster-use-empty-masters"];
-                self.run_manager(args.map(Into::into).to_vec());
-            }
-            (QuickAction::RestartAll, _) => {
-                let all: Vec<HostIdx> = self.run.picture.present_hosts().collect();
-                let kills = all.iter().map(|at| Action::Kill(*at));
-                self.act_all(kills.chain(all.iter().map(|at| Action::Restart(*at))).collect());
-            }
-            (QuickAction::Remove, Some((host, _))) => {
-                self.act(Action::Remove(host));
-                self.run.selected = None;
-            }
-            (QuickAction::StopApp, _) => {
-                if let Some(last) = self.run.picture.ledgers.iter().rposition(|app| !app.over) {
-                    self.act(Action::AppEnds(u16::try_from(last).unwrap_or(u16::MAX)));
-                }
-            }
-            // The selected node is one end of the link.
-            (QuickAction::Link, Some((host, _))) => self.run.tool = Tool::Link(host),
-            (QuickAction::Kill | QuickAction::Freeze | QuickAction::Link, None) => {
-                self.run.selected = None;
-                self.run.tool = Tool::PickNode(action);
-            }
+            (Q::Freeze, Some(host)) => vec![apply(Action::Freeze(host))],
+            (Q::FillDisk, Some(host)) => vec![apply(Action::DiskFull(host, true))],
+            (Q::FreeDisk, Some(host)) => vec![apply(Action::DiskFull(host, false))],
+            (Q::Remove, Some(host)) => vec![apply(Action::Remove(host))],
+            (Q::Join, Some(host)) => run.join_steps(run.picture.port(host), ""),
             (
-                QuickAction::Remove
-                | QuickAction::Kill
-                | QuickAction::Restart
-                | QuickAction::Freeze
-                | QuickAction::FreeDisk,
-                _,
-            ) => {}
+                Q::Link
+                | Q::Kill
+                | Q::Restart
+                | Q::Freeze
+                | Q::FillDisk
+                | Q::FreeDisk
+                | Q::Remove
+                | Q::Join,
+                None,
+            ) => {
+                return self.run.tool = Tool::PickNode(action);
+            }
+            (Q::Heal, _) => vec![apply(Action::Heal)],
+            (Q::Create, _) => vec![run.create_step()],
+            (Q::Rebalance, _) => vec![run.rebalance_step()],
+            (Q::Fix, _) => vec![Step::manage(&format!("fix {}", run.entry_address()))],
+            (Q::AddShard, _) => {
+                let (master, replica) = (run.next_port(), run.next_port().saturating_add(1));
+                args = vec![master.to_string(), replica.to_string()];
+                run.add_shard_steps(master, replica)
+            }
+            (Q::RestartAll, _) => {
+                let all = || run.picture.present_hosts();
+                vec![Step::Apply(
+                    all().map(Action::Kill).chain(all().map(Action::Restart)).collect(),
+                )]
+            }
+            (Q::StopApp, _) => {
+                let last = run.picture.ledgers.iter().rposition(|app| !app.over);
+                last.and_then(|app| app.try_into().ok())
+                    .map(Action::AppEnds)
+                    .map(apply)
+                    .into_iter()
+                    .collect()
+            }
+        };
+        let steps = run.obstacle(LabAction::Quick(action), host).map_or(Ok(steps), Err);
+        self.start_operation(action.id(node), args, steps);
+        if action == Q::Remove {
+            self.run.selected = None;
         }
     }
 
-    /// Starts the cluster manager, and playback, because the manager needs time to pass.
-    pub(super) fn run_manager(&mut self, args: Vec<String>) {
-        self.act(Action::Manage(args));
-        self.playback.playing = true;
+    fn toggle_partition_tool(&mut self) {
+        let side = |host| if self.run.selected == Some(host) { Side::Far } else { Side::Near };
+        self.run.tool = match self.run.tool {
+            Tool::Partition(_) => Tool::None,
+            Tool::None | Tool::Link(_) | Tool::PickNode(_) => {
+                Tool::Partition(self.run.picture.all_hosts().map(side).collect())
+            }
+        };
+    }
+
+    fn undo(&mut self) {
+        let run = &mut self.run;
+        run.save_card();
+        // The steps of one operation are undone together.
+        let last_change = run.sim.world().journal().iter().rfind(|it| it.action.is_mutating());
+        if let [operation] = run.operations.as_slice()
+            && let Some((first, last)) = operation.acted
+            && first < last.min(run.sim.now())
+            && last_change.is_some_and(|change| change.at <= last)
+        {
+            run.sim.seek(first);
+        }
+        if run.branches.undo(&mut run.sim) {
+            run.invalidate_card();
+            self.playback.playing = false;
+            self.after_seek();
+        }
+    }
+
+    fn redo(&mut self) {
+        if self.run.branches.redo(&mut self.run.sim) {
+            self.run.question = self.run.cards.get(&self.run.branches.current.id).copied();
+            self.after_seek();
+            self.lab.focus = Some("action-undo".into());
+        }
     }
 
     pub(super) fn update_form(&mut self, msg: FormMsg) {
         match msg {
-            FormMsg::Open(kind) => {
-                self.run.form = Some(Form::new(kind, self));
-                if kind == FormKind::PastedCluster {
-                    self.deferred.push(Cmd::FocusConsole);
-                }
-            }
+            FormMsg::Open(kind) => self.run.form = Some(Form::new(kind, self)),
             FormMsg::SetField(at, value) => {
                 let Some(form) = &mut self.run.form else { return };
                 if form.kind == FormKind::PastedCluster {
@@ -184,36 +219,49 @@ impl Page {
                     *field = value;
                 }
             }
-            FormMsg::Submit => {
-                let Some(form) = self.run.form.take() else { return };
-                match form.outcome(self) {
-                    lab_actions::Outcome::Apply(actions) => {
-                        // The manager's work takes time.
-                        let manages = actions.iter().any(|a| matches!(a, Action::Manage(_)));
-                        self.act_all(actions);
-                        self.playback.playing |= manages;
-                    }
-                    lab_actions::Outcome::NewCluster(masters, replicas) => {
-                        let seed = self.run.sim.world().plan().seed;
-                        self.start_run(sized_lab_plan(seed, masters, replicas));
-                    }
-                    lab_actions::Outcome::PastedCluster(nodes) => {
-                        let seed = self.run.sim.world().plan().seed;
-                        self.start_run(Plan { nodes, ..lab_plan(seed) });
-                    }
-                    lab_actions::Outcome::DisableRule(guard) => {
-                        if let Some(id) = self.branch_without_rule(&guard) {
-                            self.go_to_branch(id);
-                        }
-                    }
-                    lab_actions::Outcome::Invalid => {
-                        // Errors in a pasted text are shown below its field.
-                        self.notice =
-                            (form.kind != FormKind::PastedCluster).then_some(Notice::InvalidForm);
-                        self.run.form = Some(form);
-                    }
-                }
+            FormMsg::Submit => self.submit_form(),
+        }
+    }
+
+    fn submit_form(&mut self) {
+        // A form with a problem stays open, and already shows it.
+        let Some(Ok(outcome)) = self.run.form.as_ref().map(|form| form.outcome(self)) else {
+            return;
+        };
+        let Some(Form { kind, mut values }) = self.run.form.take() else { return };
+        self.lab.focus_panel();
+        let steps = match outcome {
+            Outcome::Steps(steps) => steps,
+            Outcome::NewCluster(masters, replicas) => {
+                return self.start_sized_run(masters, replicas);
             }
+            Outcome::PastedCluster(nodes) => {
+                let seed = self.run.sim.world().plan().seed;
+                return self.start_chosen_run(Plan { nodes, ..lab_plan(seed) });
+            }
+            Outcome::DisableRule(guard) => {
+                let Some(id) = self.branch_without_rule(&guard) else { return };
+                self.go_to_branch(id);
+                Vec::new()
+            }
+        };
+        if let FormKind::Setting(at) = kind {
+            values.extend(SETTINGS.get(at).map(|(name, _)| (*name).to_owned()));
+        }
+        self.start_operation(kind.id(), values, Ok(steps));
+    }
+
+    pub(super) fn start_sized_run(&mut self, masters: u16, replicas: u16) {
+        self.start_chosen_run(sized_lab_plan(self.run.sim.world().plan().seed, masters, replicas));
+    }
+
+    fn start_chosen_run(&mut self, plan: Plan) {
+        let servers = plan.nodes.len().to_string();
+        self.notice = None;
+        self.start_run(plan);
+        self.lab.close_menu();
+        if self.notice.is_none() {
+            self.start_operation(FormKind::Size.id(), vec![servers], Ok(Vec::new()));
         }
     }
 }
@@ -221,7 +269,7 @@ impl Page {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::model::{ClockMsg, ConsoleMsg, Msg, Settings, ShareScope};
+    use crate::model::{ClockMsg, Cmd, ConsoleMsg, Msg, Notice, Settings, ShareScope};
 
     /// A pasted cluster can be simulated, failed over and shared.
     #[test]
@@ -251,7 +299,7 @@ mod tests {
         // Commands from a runbook use the real address.
         let line = "redis-cli -h 127.0.82.12 -p 6379 PING";
         page.update(Msg::Console(ConsoleMsg::Run(line.into())));
-        assert_eq!((page.run.selected, page.console.error), (Some(host), None));
+        assert_eq!(page.run.selected, Some(host));
         page.act(Action::Kill(host));
         page.update(Msg::Clock(ClockMsg::To(page.run.sim.end())));
         page.pause_at(page.now().plus_ms(12_000));

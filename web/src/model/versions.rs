@@ -6,7 +6,7 @@
 
 use slotscope_core::{config::Version, sim::Plan};
 
-use super::{Cmd, Notice, Page, Tab};
+use super::{Cmd, Notice, Operation, Page, Route};
 use crate::source::sim::{plan_version, with_version};
 
 /// The selectable versions. Lessons and older links use Slotscope's own rules.
@@ -18,6 +18,8 @@ pub const READER_VERSION_KEY: &str = "servers";
 /// A message about server versions.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum VersionMsg {
+    /// Make this the reader's version, and in the Lab replay the run under it.
+    Choose(Version),
     /// Replay the run under this version.
     Simulate(Version),
     /// Show the same run under this version beside it.
@@ -45,6 +47,12 @@ impl Page {
         let (own, other) = (self.run.version(), self.run.twin().map(super::Run::version));
         // Choosing the version of the other side swaps the sides.
         let (own, other) = match msg {
+            VersionMsg::Choose(version) => {
+                if matches!(self.route, Route::Lab { .. }) {
+                    self.update_versions(VersionMsg::Simulate(version));
+                }
+                return self.update_versions(VersionMsg::SetReaderVersion(Some(version)));
+            }
             VersionMsg::SetReaderVersion(reader_version) => {
                 self.settings.reader_version = reader_version;
                 let name = reader_version.map_or("", Version::name);
@@ -57,7 +65,7 @@ impl Page {
             }
             VersionMsg::CompareWith(new) => (own, Some(new)),
         };
-        self.overlay = None;
+        self.lab.close_menu();
         self.set_versions(own, other);
         Vec::new()
     }
@@ -69,9 +77,8 @@ impl Page {
         if let Err(error) = result {
             self.notice = Some(Notice::error(error));
         }
-        if self.tab == Tab::Why {
-            self.tab = Tab::Node;
-        }
+        self.run.question = None;
+        self.run.operations.retain(Operation::is_running);
         self.after_seek();
     }
 

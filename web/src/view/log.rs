@@ -2,12 +2,12 @@
 
 use yew::prelude::*;
 
-use slotscope_core::sim::What;
+use slotscope_core::sim::{HostIdx, What};
 
-use super::ViewContext;
+use super::{ViewContext, app::Event};
 use crate::{
     model::{ClockMsg, Export, LogMsg, Msg},
-    t,
+    platform, t,
 };
 
 /// The maximum number of lines shown. Rewinding the clock reveals earlier ones.
@@ -16,19 +16,12 @@ const MAX_LINES: usize = 200;
 /// Renders the Log tab.
 pub(super) fn log(cx: ViewContext<'_>) -> Html {
     let w = cx.messages;
-    let filter = |of: Option<slotscope_core::sim::HostIdx>, text: String| {
-        html! {
-            <button
-                aria-pressed={(cx.run.log_filter == of).to_string()}
-                onclick={cx.on(Msg::FilterLog(of))}
-            >{ text }</button>
-        }
-    };
-    let filters = cx
-        .run
-        .picture
-        .all_hosts()
-        .map(|host| filter(Some(host), cx.run.picture.port(host).to_string()));
+    let options = cx.run.picture.all_hosts().map(|host| html! {
+        <option value={host.0.to_string()} selected={cx.run.log_filter == Some(host)}>{ cx.run.picture.port(host) }</option>
+    });
+    let onchange = cx.link.callback(|event: yew::Event| {
+        Event::Page(Msg::FilterLog(platform::value_of(&event).parse().ok().map(HostIdx)))
+    });
     let past = cx.run.sim.history().until(cx.run.picture.now);
     let lines = past.iter().rev().filter_map(|record| {
         let What::Log { level, role, line } = &record.what else { return None };
@@ -57,9 +50,11 @@ pub(super) fn log(cx: ViewContext<'_>) -> Html {
     let lines: Vec<Html> = lines.take(MAX_LINES).collect();
     html! {
         <div class="log">
-            <div class="filters" role="group" aria-label={t!(w, "log-filter")}>
-                { filter(None, t!(w, "log-all")) }
-                { for filters }
+            <div class="filters">
+                <select data-testid="log-filter" aria-label={t!(w, "log-filter")} {onchange}>
+                    <option value="" selected={cx.run.log_filter.is_none()}>{ t!(w, "log-all") }</option>
+                    { for options }
+                </select>
                 <button data-testid="log-explain" onclick={cx.on(Msg::Log(LogMsg::ExplainCurrentRun))}>{ t!(w, "explain") }</button>
                 <button data-testid="log-save" onclick={cx.on(Msg::Export(Export::Logs))}>{ t!(w, "files") }</button>
             </div>

@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use slotscope_core::{node::Health, sim::HostIdx};
+use slotscope_core::{id::NodeId, node::Health, sim::HostIdx};
 
 use super::{ViewContext, stage::health_id};
 use crate::{model::Msg, scene::id_of, t};
@@ -11,9 +11,11 @@ use crate::{model::Msg, scene::id_of, t};
 pub(super) fn matrix(cx: ViewContext<'_>) -> Html {
     let w = cx.messages;
     let head = cx.run.picture.hosts.iter().map(|h| html! { <th scope="col">{ h.port }</th> });
+    let ids: Vec<_> =
+        cx.run.picture.all_hosts().map(|host| (host, id_of(&cx.run.picture, host))).collect();
     let rows = cx.run.picture.all_hosts().map(|observer| {
         let port = cx.run.picture.port(observer);
-        let cells = cx.run.picture.all_hosts().map(|observed| cell(cx, observer, observed));
+        let cells = ids.iter().map(|&(observed, id)| cell(cx, observer, observed, id));
         html! {
             <tr>
                 <th scope="row">
@@ -25,12 +27,12 @@ pub(super) fn matrix(cx: ViewContext<'_>) -> Html {
     });
     html! {
         <div class="matrix">
-            <table>
-                <caption>{ t!(w, "matrix-caption") }</caption>
+            <table aria-label={t!(w, "matrix-caption")}>
                 <thead><tr><td />{ for head }</tr></thead>
                 <tbody>{ for rows }</tbody>
             </table>
             <ul class="key">
+                <li>{ t!(w, "matrix-caption") }</li>
                 <li><i class="cell ok">{ "·" }</i>{ t!(w, "matrix-ok") }</li>
                 <li><i class="cell pfail">{ "?" }</i>{ "PFAIL" }</li>
                 <li><i class="cell fail">{ "✕" }</i>{ "FAIL" }</li>
@@ -41,10 +43,9 @@ pub(super) fn matrix(cx: ViewContext<'_>) -> Html {
     }
 }
 
-fn cell(cx: ViewContext<'_>, observer: HostIdx, observed: HostIdx) -> Html {
+fn cell(cx: ViewContext<'_>, observer: HostIdx, observed: HostIdx, id: Option<NodeId>) -> Html {
     let picture = &cx.run.picture;
-    let peer = id_of(picture, observed)
-        .and_then(|id| picture.view(observer).and_then(|view| view.peer(id)));
+    let peer = id.and_then(|id| picture.view(observer).and_then(|view| view.peer(id)));
     let (class, sign, health) = match peer {
         _ if observer == observed => ("cell self", "", "self"),
         None => ("cell none", "", "unknown"),

@@ -7,7 +7,7 @@ use slotscope_core::{
     sim::HostIdx,
 };
 
-use super::{ViewContext, status, why};
+use super::{ViewContext, status};
 use crate::{
     i18n::format_seconds,
     scene::{Role, id_of},
@@ -33,7 +33,6 @@ pub(super) fn node_card(cx: ViewContext<'_>, host: HostIdx) -> Html {
                     None if cx.run.picture.is_persistent => t!(w, "node-stopped-keeps"),
                     None => t!(w, "node-stopped"),
                 } }</p>
-                { why::questions(cx, host) }
             </div>
         };
     };
@@ -41,11 +40,10 @@ pub(super) fn node_card(cx: ViewContext<'_>, host: HostIdx) -> Html {
         <div class="node-card">
             <p class="mono id">{ id }</p>
             { facts(cx, view) }
-            <h4><code>{ format!("redis-cli -p {port} CLUSTER NODES") }</code></h4>
+            <p><code>{ format!("redis-cli -p {port} CLUSTER NODES") }</code></p>
             <div class="node-lines">
                 { for view.peers.iter().map(|peer| peer_row(cx, view, peer)) }
             </div>
-            { why::questions(cx, host) }
         </div>
     }
 }

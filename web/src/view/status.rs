@@ -1,58 +1,15 @@
-//! The status panel: a headline about the cluster or the selected node, and recent events.
+//! Sentences about the cluster and its servers, and the story or task that a run comes with.
 
-use slotscope_core::sim::{HostIdx, What};
+use slotscope_core::node::MasterLink;
 use slotscope_tutorial::{Situation, course};
 use yew::prelude::*;
 
-use super::{ViewContext, console, explain, node_card, prose, sentence, timeline, versions};
+use super::{ViewContext, explain, prose, timeline, versions};
 use crate::{
-    i18n::{format_seconds, reason},
     model::{ClockMsg, Msg, START_STORY_ID, has_no_peers},
-    scene::{NodeGlyph, Role, Segment},
+    scene::{NodeGlyph, Role},
     t,
 };
-
-/// The maximum number of recent events shown.
-const MAX_EVENTS: usize = 5;
-
-/// Renders the status panel.
-pub(super) fn status_panel(cx: ViewContext<'_>) -> Html {
-    let page = cx.page;
-    let selected =
-        cx.run.selected.and_then(|host| cx.run.scene.node(host)).filter(|node| !node.is_removed);
-    // A cluster-wide outage takes priority over the selected node.
-    let (text, also) = match selected {
-        Some(node) if cx.run.scene.is_cluster_down() => {
-            (describe_cluster(cx), Some(describe_node(cx, node)))
-        }
-        Some(node) => (describe_node(cx, node), None),
-        None => (describe_cluster(cx), None),
-    };
-    html! {
-        <div class="whole">
-            if let Some(node) = selected { { node_card::node_card(cx, node.host) } }
-            else if !is_at_situation_start(cx) { { event_list(cx) } }
-            { for cx.run.situation.as_ref().map(|one| situation_intro(cx, one)) }
-            { for cx.run.unchanged_figure().map(|figure| super::embed::figure_context(cx, figure)) }
-            // Hide the status while the story is shown: it would repeat the story and push it out
-            // of view.
-            <p class={if is_at_situation_start(cx) && selected.is_none() { "unseen" } else { "say" }} data-testid="now" aria-live="polite">{ sentence(cx, &text) }</p>
-            { for also.map(|text| html! { <p class="aside">{ text }</p> }) }
-            { for full_disks(cx).map(|text| html! { <p class="aside" data-testid="disk-full">{ text }</p> }) }
-            if !cx.run.equivalent_commands.is_empty() {
-                <div class="echo" data-testid="command-echo">
-                    <span class="quiet-text">{ t!(cx.messages, "same-as") }</span>
-                    { for cx.run.equivalent_commands.iter().take(3).map(|line| html! { <code>{ line.clone() }</code> }) }
-                    if cx.run.equivalent_commands.len() > 3 { <code>{ format!("… (+{})", cx.run.equivalent_commands.len() - 3) }</code> }
-                    { for last_error(cx) }
-                </div>
-                if !page.playback.playing && !cx.run.sim.has_future() {
-                    <button class="link" data-testid="go-on" onclick={cx.on(Msg::Clock(ClockMsg::TogglePlay))}>{ t!(cx.messages, "time-stands") }</button>
-                }
-            }
-        </div>
-    }
-}
 
 /// Whether a situation is loaded and still paused at its start.
 pub(super) fn is_at_situation_start(cx: ViewContext<'_>) -> bool {
@@ -62,7 +19,7 @@ pub(super) fn is_at_situation_start(cx: ViewContext<'_>) -> bool {
 
 /// Renders a situation's question and what to watch for. At the start, adds its story and play
 /// button.
-fn situation_intro(cx: ViewContext<'_>, situation: &Situation) -> Html {
+pub(super) fn situation_intro(cx: ViewContext<'_>, situation: &Situation) -> Html {
     let shows_story = is_at_situation_start(cx) || situation.watch.is_empty();
     html! {
         <>
@@ -73,7 +30,7 @@ fn situation_intro(cx: ViewContext<'_>, situation: &Situation) -> Html {
             }
             <p class="ask">{ situation.question.clone() }</p>
             // At the start, the version facts would reveal the answer.
-            if !is_at_situation_start(cx) { { versions::fact_block(cx, &versions::facts_in_lines(cx, &situation.versions)) } }
+            if !is_at_situation_start(cx) && cx.run.twin().is_none() { { versions::fact_block(cx, &versions::facts_in_lines(cx, &situation.versions)) } }
             if is_at_situation_start(cx) { { start_button(cx) } }
             { for explain::incident_facts(cx) }
         </>
@@ -81,16 +38,16 @@ fn situation_intro(cx: ViewContext<'_>, situation: &Situation) -> Html {
 }
 
 /// Renders the button that starts a situation.
-pub(super) fn start_button(cx: ViewContext<'_>) -> Html {
+fn start_button(cx: ViewContext<'_>) -> Html {
     html! {
-        <button class="main begin" data-testid="begin" onclick={cx.on(Msg::Clock(ClockMsg::TogglePlay))}>
+        <button class="site-button filled" data-testid="begin" onclick={cx.on(Msg::Clock(ClockMsg::TogglePlay))}>
             { timeline::icon("M5 3v14l12-7z") }{ t!(cx.messages, "press-play") }
         </button>
     }
 }
 
 /// Names the nodes whose disk is full, if any.
-fn full_disks(cx: ViewContext<'_>) -> Option<String> {
+pub(super) fn full_disks(cx: ViewContext<'_>) -> Option<String> {
     let full = cx.run.picture.hosts.iter().filter(|machine| machine.disk_full && !machine.gone);
     let ports: Vec<String> = full.map(|machine| machine.port.to_string()).collect();
     (!ports.is_empty())
@@ -122,53 +79,6 @@ pub(super) fn back_link(cx: ViewContext<'_>) -> Option<Html> {
     (id != START_STORY_ID).then(|| html! {
         <a class="link" href={cx.links.fragment(&format!("#/learn/{id}"))}>{ t!(cx.messages, "back-to-lesson", n = course::shown_number(id)) }</a>
     })
-}
-
-/// Renders the error reply to the last action, if any.
-fn last_error(cx: ViewContext<'_>) -> Option<Html> {
-    let past = cx.run.sim.history().until(cx.run.now()).iter().rev();
-    let answer =
-        past.take_while(|r| !matches!(r.what, What::Did(_))).find_map(|r| match &r.what {
-            What::Answer(text) if text.starts_with("(error)") => Some(text.clone()),
-            _ => None,
-        })?;
-    let gloss = console::explain_error(cx.messages, &answer);
-    Some(
-        html! { <p class="refusal" role="alert" data-testid="refusal">{ gloss.unwrap_or(answer) }</p> },
-    )
-}
-
-/// Lists recent events, newest last. Clicking one seeks to it.
-pub(super) fn event_list(cx: ViewContext<'_>) -> Html {
-    let (history, now) = (cx.run.sim.history(), cx.run.now());
-    let news = history.key_events();
-    let past = &news[..news.partition_point(|mark| mark.at <= now)];
-    let rows = past[past.len().saturating_sub(MAX_EVENTS)..].iter().filter_map(|mark| {
-        let record = history.record(mark.seq)?;
-        let to = ClockMsg::ToRecord(mark.seq, mark.at);
-        Some(html! {
-            <li key={mark.seq.to_string()}>
-                <button class="link" onclick={cx.on(Msg::Clock(to))}>
-                    <small>{ format_seconds(mark.at.as_millis()) }</small>
-                    <span>{ reason::describe_record(cx.messages, &cx.run.picture, record) }</span>
-                </button>
-            </li>
-        })
-    });
-    html! { <ol class="news" aria-label={t!(cx.messages, "news")}>{ for rows }</ol> }
-}
-
-/// Describes a node's slots: as a range if they are contiguous, otherwise as a count.
-fn describe_slots(cx: ViewContext<'_>, host: HostIdx) -> String {
-    let owned: Vec<&Segment> =
-        cx.run.scene.ruler.iter().filter(|piece| piece.owner == Some(host)).collect();
-    let count: u32 = owned.iter().map(|piece| piece.len()).sum();
-    match owned.as_slice() {
-        [one] => {
-            t!(cx.messages, "slots-range", from = one.from.to_string(), to = one.to.to_string())
-        }
-        _ => t!(cx.messages, "slots-count", n = u64::from(count)),
-    }
 }
 
 /// Describes the selected node, if any.
@@ -203,20 +113,24 @@ fn describe_node(cx: ViewContext<'_>, node: &NodeGlyph) -> String {
     let mut nodes = cx.run.scene.nodes.iter();
     let has_live_replica = nodes.any(|other| other.master == Some(node.host) && other.up);
     match (node.role, node.up) {
-        (Role::Voter, true) if node.refuses_clients => {
-            t!(w, "now-master-closed", port = port, slots = describe_slots(cx, node.host))
+        (_, true) if node.frozen => t!(w, "now-frozen", port = port),
+        (Role::Voter | Role::Empty, true) if cx.run.is_in_minority(node.host) => {
+            let id = if node.refuses_clients { "now-minority-closed" } else { "now-minority-open" };
+            t!(w, id, port = port)
         }
-        (Role::Voter, true) if copies.is_empty() => {
-            t!(w, "now-master-alone", port = port, slots = describe_slots(cx, node.host))
+        (_, true) if cx.run.replacement_of(node.host).is_some() => t!(w, "now-stale", port = port),
+        (Role::Voter, true) if node.refuses_clients => t!(w, "now-master-closed", port = port),
+        (Role::Voter, true) if copies.is_empty() => t!(w, "now-master-alone", port = port),
+        (Role::Voter, true) => {
+            let mut replicas =
+                cx.run.scene.nodes.iter().filter(|it| it.master == Some(node.host) && it.up);
+            let id = if replicas.all(|it| is_replicating(cx, it)) {
+                "now-master"
+            } else {
+                "now-master-unsynced"
+            };
+            t!(w, id, port = port, n = copies.len())
         }
-        (Role::Voter, true) => t!(
-            w,
-            "now-master",
-            port = port,
-            slots = describe_slots(cx, node.host),
-            n = copies.len(),
-            copies = names
-        ),
         (Role::Voter, false) if copies.is_empty() => t!(w, "now-dead-alone", port = port),
         (Role::Voter, false) if !has_live_replica => t!(w, "now-dead-all", port = port),
         (Role::Voter, false) => t!(w, "now-dead", port = port, n = copies.len(), copies = names),
@@ -227,7 +141,9 @@ fn describe_node(cx: ViewContext<'_>, node: &NodeGlyph) -> String {
         },
         (Role::Replica, true) => match node.master {
             Some(master) => {
-                t!(w, "now-replica", port = port, master = picture.port(master).to_string())
+                let id =
+                    if is_replicating(cx, node) { "now-replica" } else { "now-replica-unsynced" };
+                t!(w, id, port = port, master = picture.port(master).to_string())
             }
             None => t!(w, "now-lost", port = port),
         },
@@ -238,6 +154,21 @@ fn describe_node(cx: ViewContext<'_>, node: &NodeGlyph) -> String {
         (Role::Standalone, true) => t!(w, "node-lone", port = port),
         (Role::Sentinel, true) => t!(w, "node-watcher", port = port),
     }
+}
+
+/// Whether writes reach a replica now. Its own report stays "up" for a while after a fault.
+fn is_replicating(cx: ViewContext<'_>, replica: &NodeGlyph) -> bool {
+    let scene = &cx.run.scene;
+    let side = |node: &NodeGlyph| scene.sides.get(usize::from(node.host.0));
+    let master =
+        replica.repl.filter(|it| it.link == MasterLink::Up).and_then(|it| scene.node(it.master));
+    master.is_some_and(|master| {
+        master.up
+            && !master.frozen
+            && !replica.frozen
+            && side(master) == side(replica)
+            && !scene.cuts.contains(&(master.host, replica.host))
+    })
 }
 
 /// Describes the cluster: the cause of an outage, or else a missing master, or else its size.
@@ -288,6 +219,12 @@ pub(super) fn describe_cluster(cx: ViewContext<'_>) -> String {
             (false, _) => "now-missing",
         };
         return t!(w, what, port = dead.port.to_string());
+    }
+    if scene.is_partitioned() {
+        return t!(w, "now-partitioned");
+    }
+    if let Some(frozen) = here.clone().find(|node| node.up && node.frozen) {
+        return describe_node(cx, frozen);
     }
     let replicas = here.filter(|node| node.role == Role::Replica && node.up).count();
     t!(w, "now-whole", masters = scene.voters, replicas = replicas)

@@ -1,24 +1,28 @@
 //! Version-specific facts, and the controls for choosing a server version.
 //!
-//! Facts come with the "My servers are …" selector. For two versions side by side, see `twins.rs`.
+//! For two versions side by side, see `version_comparison.rs`.
 
 use slotscope_core::config::Version;
 use slotscope_tutorial::{Span, Text, versions::LocalizedFact};
 use yew::prelude::*;
 
-use super::{ViewContext, prose};
+use super::{ViewContext, lab::menu, prose};
 use crate::{
-    model::{Msg, Overlay, Route, VERSIONS, VersionMsg},
+    model::{Menu, Msg, Overlay, Route, VERSIONS, VersionMsg},
     t,
 };
+
+/// The version under whose name a run is shown. The version menu mentions the differences.
+pub(super) fn nominal(version: Version) -> Version {
+    if version == Version::Slotscope { Version::Redis7 } else { version }
+}
 
 /// Returns the display name of a version.
 pub(super) fn display_name(cx: ViewContext<'_>, version: Version) -> String {
     match version {
-        Version::Slotscope => t!(cx.messages, "like-own"),
-        Version::Redis7 => "Redis 7.0".into(),
-        Version::Redis8 => "Redis 8".into(),
-        Version::Valkey9 => "Valkey 9".into(),
+        Version::Slotscope | Version::Redis7 => t!(cx.messages, "version-redis-7"),
+        Version::Redis8 => t!(cx.messages, "version-redis-8"),
+        Version::Valkey9 => t!(cx.messages, "version-valkey-9"),
     }
 }
 
@@ -50,18 +54,48 @@ pub(super) fn user_version_selector(cx: ViewContext<'_>) -> Html {
     }
 }
 
-/// Renders a button that names the simulated version and opens the versions dialog.
+/// Renders the version menu of the Lab and of lessons.
 pub(super) fn version_button(cx: ViewContext<'_>) -> Html {
-    let like = cx.run.version();
-    html! {
-        <button class="like" data-testid="like-sign" data-version={like.name()} onclick={cx.on(Msg::SetOverlay(Some(Overlay::Versions)))}>{ simulated_version_label(cx) }</button>
-    }
+    let label = t!(cx.messages, "version-is", version = display_name(cx, cx.run.version()));
+    menu::menu(cx, Menu::Version, label, || version_entries(cx))
 }
 
-fn simulated_version_label(cx: ViewContext<'_>) -> String {
-    match cx.run.version() {
-        Version::Slotscope => t!(cx.messages, "like-own"),
-        like => t!(cx.messages, "like-sign", version = display_name(cx, like)),
+fn version_entries(cx: ViewContext<'_>) -> Html {
+    let (w, own) = (cx.messages, nominal(cx.run.version()));
+    let is_lab = matches!(cx.page.route, Route::Lab { .. });
+    let chosen = cx.page.settings.reader_version.filter(|_| !is_lab).unwrap_or(own);
+    let choice = |version: Version| {
+        html! {
+            <button
+                class="lab-entry"
+                data-testid="version"
+                data-version={version.name()}
+                aria-pressed={(version == chosen).to_string()}
+                onclick={cx.on(Msg::Version(VersionMsg::Choose(version)))}
+            >{ display_name(cx, version) }{ menu::tick(version == chosen) }</button>
+        }
+    };
+    let comparison = |version: Version| {
+        html! {
+            <button class="lab-entry" data-testid="version-compare" data-version={version.name()} onclick={cx.on(Msg::Version(VersionMsg::CompareWith(version)))}>
+                { t!(w, "version-pair", a = display_name(cx, own), b = display_name(cx, version)) }
+            </button>
+        }
+    };
+    let about = if is_lab { "version-in-lab" } else { "version-in-lesson" };
+    html! {
+        <>
+            <p class="lab-menu-note">{ t!(w, about, version = display_name(cx, own)) }</p>
+            { for VERSIONS.map(choice) }
+            if is_lab {
+                <hr />
+                <p class="lab-menu-title">{ t!(w, "version-compare") }</p>
+                { for VERSIONS.into_iter().filter(|it| *it != own).map(comparison) }
+            }
+            <hr />
+            { menu::entry(cx, "versions-all", Msg::SetOverlay(Some(Overlay::Versions))) }
+            if cx.run.version() != own { <p class="lab-menu-note" data-testid="own-rules">{ t!(w, "version-simplified") }</p> }
+        </>
     }
 }
 
@@ -102,7 +136,7 @@ pub(super) fn fact_block(cx: ViewContext<'_>, facts: &[&LocalizedFact]) -> Html 
     html! {
         if !facts.is_empty() {
             <div class="versions" data-testid="by-version">
-                { for facts.iter().map(|fact| fact_lines(cx, fact, true)) }{ user_version_selector(cx) }
+                { for facts.iter().map(|fact| fact_lines(cx, fact, true)) }
             </div>
         }
     }
@@ -118,7 +152,7 @@ pub(super) fn tooltip(
         <span class="word-note">
             { for definition.map(|text| html! { <span class="version-fact">{ text }</span> }) }
             { for facts.iter().map(|fact| fact_lines(cx, fact, false)) }
-            <span class="version-fact" data-testid="plays-like">{ t!(cx.messages, "plays-like", rules = simulated_version_label(cx)) }</span>
+            <span class="version-fact" data-testid="plays-like">{ t!(cx.messages, "plays-like", version = display_name(cx, cx.run.version())) }</span>
             { user_version_selector(cx) }
         </span>
     }
@@ -147,27 +181,11 @@ pub(super) fn differing_facts(cx: ViewContext<'_>, texts: &[&Text]) -> Html {
 
 /// Renders the body of the versions dialog.
 pub(super) fn versions_dialog(cx: ViewContext<'_>) -> Html {
-    let (w, like) = (cx.messages, cx.run.version());
-    let beside = |version: Version| {
-        html! {
-            <button data-testid="like-beside" data-version={version.name()} onclick={cx.on(Msg::Version(VersionMsg::CompareWith(version)))}>{ display_name(cx, version) }</button>
-        }
-    };
-    let is_lab = matches!(cx.page.route, Route::Lab { .. });
     html! {
         <div class="versions-card">
-            if is_lab {
-                <div class="mine">{ t!(w, "like") }{ version_selector(cx, "like", Some(like), &VersionMsg::Simulate) }</div>
-                <div class="mine">{ t!(w, "like-beside") }<span class="choice">{ for VERSIONS.into_iter().filter(|it| *it != like).map(beside) }</span></div>
-                <p>{ t!(w, "like-about") }</p>
-            }
-            if !is_lab || like == Version::Slotscope { <p data-testid="own-rules">{ t!(w, "like-own-about") }</p> }
             { user_version_selector(cx) }
-            <p>{ t!(w, "my-servers-about") }</p>
-            <details>
-                <summary>{ t!(w, "versions-all") }</summary>
-                <div class="versions">{ for cx.page.version_facts.iter().map(|fact| fact_lines(cx, fact, false)) }</div>
-            </details>
+            <p>{ t!(cx.messages, "my-servers-about") }</p>
+            <div class="versions">{ for cx.page.version_facts.iter().map(|fact| fact_lines(cx, fact, false)) }</div>
         </div>
     }
 }

@@ -24,7 +24,7 @@ use crate::{
 /// How far before the point of no return a rescue attempt starts.
 const RESCUE_LEAD_MS: u64 = 500;
 
-/// Renders the Why tab.
+/// Renders the open card.
 pub(super) fn why(cx: ViewContext<'_>) -> Html {
     let situation = cx.run.situation.as_ref();
     // Show a situation's story only with the decision that it is about.
@@ -70,12 +70,18 @@ fn answer(cx: ViewContext<'_>) -> Html {
             None => html! { <p class="hint">{ t!(w, "why-no-answer") }</p> },
         },
         Some(WhyQuestion::LostWrite(app, write)) => writes::lost_write_card(cx, app, write),
-        None => html! {
-            <div class="hint">
-                <p>{ t!(w, "why-none") }</p>
-                { recent_events(cx) }
-            </div>
-        },
+        None => Html::default(),
+    }
+}
+
+/// Renders what can be asked: questions about the selected server, and the recent events.
+pub(super) fn choices(cx: ViewContext<'_>) -> Html {
+    html! {
+        <>
+            { for cx.run.selected.map(|host| questions(cx, host)) }
+            <p class="hint">{ t!(cx.messages, "why-none") }</p>
+            { recent_events(cx) }
+        </>
     }
 }
 
@@ -410,7 +416,7 @@ fn recent_events(cx: ViewContext<'_>) -> Html {
 }
 
 /// Questions about what did not happen, for the selected node.
-pub(super) fn questions(cx: ViewContext<'_>, host: HostIdx) -> Html {
+fn questions(cx: ViewContext<'_>, host: HostIdx) -> Html {
     let w = cx.messages;
     let port = cx.run.picture.port(host).to_string();
     let button = |id: &'static str, at: HostIdx, why: Why, text: String| {

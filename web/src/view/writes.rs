@@ -47,6 +47,8 @@ fn row(cx: ViewContext<'_>, write: &Write, several: bool) -> Html {
     let owner = cx.run.picture.letter(write.to);
     let port = |host| cx.run.picture.port(host).to_string();
     let is_lost = matches!(write.state, WriteState::Lost { .. });
+    // Why cards belong to the run of the page, not to its twin.
+    let has_card = is_lost && core::ptr::eq(cx.run, &cx.page.run);
     let fate = match (&write.state, write.replicated) {
         (WriteState::Sent, _) => t!(w, "fate-sent", port = port(write.to)),
         (WriteState::Failed(why), _) => why.clone(),
@@ -56,7 +58,7 @@ fn row(cx: ViewContext<'_>, write: &Write, several: bool) -> Html {
             t!(w, "fate-copied", port = port(write.to), copy = port(to))
         }
     };
-    let msg = if is_lost {
+    let msg = if has_card {
         Msg::ExplainLostWrite(write.app, write.number)
     } else {
         Msg::Clock(ClockMsg::To(write.sent))
@@ -75,7 +77,7 @@ fn row(cx: ViewContext<'_>, write: &Write, several: bool) -> Html {
                 if several { <small>{ format!(" #{}", write.app + 1) }</small> }
             </td>
             <td><span class="unseen">{ shard_letter(owner) }</span>
-                if is_lost { <button class="link" data-testid="why-lost" onclick={cx.on(msg)}>{ fate }</button> } else { { fate } }
+                if has_card { <button class="link" data-testid="why-lost" onclick={cx.on(msg)}>{ fate }</button> } else { { fate } }
             </td>
         </tr>
     }

@@ -19,18 +19,6 @@ impl Run {
         self.selected.or_else(running).or_else(|| self.picture.all_hosts().next())
     }
 
-    /// The reply since record `seq`, if there is one yet. Some replies wait for the disk, or never
-    /// come.
-    pub(in crate::model) fn answer_since(&self, seq: u64) -> Option<String> {
-        let items = self.sim.history().records();
-        items[items.partition_point(|record| record.seq < seq)..].iter().rev().find_map(|record| {
-            match &record.what {
-                What::Answer(text) => Some(text.clone()),
-                _ => None,
-            }
-        })
-    }
-
     /// The most important timeline mark at the current time.
     #[must_use]
     pub fn current_mark(&self) -> Option<Mark> {

@@ -18,17 +18,14 @@ use slotscope_core::{
     sim::{Action, HostIdx},
     time::Instant,
 };
-use slotscope_tutorial::{Layer, Situation, diagnose::incident::Fact};
+use slotscope_tutorial::{Situation, diagnose::incident::Fact};
 
 use super::{
-    CounterfactualSearch, Forecast, Form, LabTask, NextPress, Route, Settings, Tool, WhyQuestion,
-    quick_actions,
+    CounterfactualSearch, Forecast, Form, LabTask, NextPress, Operation, Route, Settings, Tool,
+    WhyQuestion,
 };
 use crate::{
-    scene::{
-        self, LayerData, Scene, Staging, layout::DESKTOP, message_animations::MessageAnimations,
-        sentinels, two_machines,
-    },
+    scene::{self, Frame, LayerData, Scene, Staging, message_animations::MessageAnimations},
     source::{
         branches::{Branch, Branches},
         history::{Hop, Mark},
@@ -92,10 +89,10 @@ pub struct Run {
 
     /// The active tool.
     pub tool: Tool,
+    /// The user's running and latest actions, oldest first.
+    pub operations: Vec<Operation>,
     /// The open form.
     pub form: Option<Form>,
-    /// The shell commands that are equivalent to the reader's last action.
-    pub equivalent_commands: Vec<String>,
     /// What the next press of a clicker does.
     pub next_press: Option<NextPress>,
     /// Whether it is the run of a drill, and the Lab has not said so yet.
@@ -122,7 +119,13 @@ impl Run {
     pub fn new(mut sim: Sim) -> Self {
         let picture = sim.picture();
         Self {
-            scene: scene::build(&picture, sim.history(), None, &DESKTOP),
+            scene: scene::build(
+                &picture,
+                sim.history(),
+                None,
+                &Frame::default(),
+                &Staging::default(),
+            ),
             scripted_actions: sim.world().journal().len(),
             seen_seq: sim.world().next_seq(),
             sim,
@@ -147,7 +150,7 @@ impl Run {
             cards: BTreeMap::new(),
             tool: Tool::None,
             form: None,
-            equivalent_commands: Vec::new(),
+            operations: Vec::new(),
             next_press: None,
             clicker_stops: Vec::new(),
         }
@@ -176,27 +179,18 @@ impl Run {
     pub(super) fn refresh(&mut self, settings: &Settings, route: &Route, staging: &Staging) {
         self.picture = self.sim.picture();
         let (history, is_lab) = (self.sim.history(), matches!(route, Route::Lab { .. }));
-        let pair = sentinels::has_sentinels(&self.picture).then(|| settings.pair());
-        let frame = match pair {
-            Some(pair) => &pair.cluster,
-            None if is_lab => settings.lab_frame(),
-            None => settings.frame(staging.shows(&Layer::Nodes)),
-        };
-        let frame = scene::Frame {
-            min_sectors: staging.planned_masters().unwrap_or(frame.min_sectors),
-            ..*frame
-        };
-        self.scene = scene::build(&self.picture, history, self.observer, &frame);
-        if let Some(pair) = pair {
-            sentinels::arrange(&mut self.scene, &self.picture, history, &pair.sentinel);
-        }
+        // Two clusters side by side need the desktop's sizes.
+        let projector = settings.projector && self.beside.is_none();
+        let settings = &Settings { projector, ..settings.clone() };
+        // The start page is drawn at build time too, so its layout cannot depend on the window.
+        let size = settings.stage_size.filter(|_| *route != Route::Start);
+        let frame = Frame::new(settings.device(), size, staging);
+        self.scene = scene::build(&self.picture, history, self.observer, &frame, staging);
         if is_lab {
             self.scene.apply_viewpoint(&self.picture);
         }
-        if let Some((ports, has_machines)) = staging.two_machines() {
-            two_machines::arrange(&mut self.scene, ports, has_machines);
-        }
-        self.details = LayerData::collect(staging, &self.picture, history, self.sim.world());
+        self.details =
+            LayerData::collect(staging, &self.picture, history, self.sim.world(), &self.details);
         self.announced = history.mark_before(self.picture.now.plus_ms(1));
         if let Some(beside) = &mut self.beside {
             beside.run.refresh(settings, route, staging);
@@ -271,8 +265,6 @@ impl Run {
         self.retried_loss = self.question.filter(|card| matches!(card, WhyQuestion::LostWrite(..)));
         let now = self.sim.now();
         self.clicker_stops.retain(|stop| *stop <= now);
-        self.equivalent_commands =
-            actions.iter().filter_map(|a| quick_actions::command_for(a, &self.picture)).collect();
         self.invalidate_card();
         for action in actions {
             self.act_on_twin(&action);

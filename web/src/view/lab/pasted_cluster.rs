@@ -8,51 +8,51 @@ use slotscope_tutorial::{
 };
 use yew::prelude::*;
 
-use super::{ViewContext, app::Event, explain::state_line};
+use super::form::submit;
 use crate::{
     i18n::pasted_cluster::summarize,
     model::{Form, FormMsg, Msg},
     platform, t,
+    view::{ViewContext, app::Event, explain::state_line},
 };
 
-/// Renders the form, which replaces the action buttons.
+/// Renders the form, with a summary of the pasted text.
 pub(super) fn paste_form(cx: ViewContext<'_>, form: &Form) -> Html {
     let w = cx.messages;
     let text = form.values.first().cloned().unwrap_or_default();
-    let summary = (!text.trim().is_empty()).then(|| {
-        match summarize(w, &text).map_err(|error| error.to_string()) {
+    let is_empty = text.trim().is_empty();
+    let summary =
+        (!is_empty).then(|| match summarize(w, &text).map_err(|error| error.to_string()) {
             Ok(summary) => html! {
                 <>
                     <p data-testid="own-said" role="status">{ summary }</p>
-                    <p class="quiet-text">{ t!(w, "own-assumed") }</p>
+                    <p>{ t!(w, "own-assumed") }</p>
                 </>
             },
             Err(wrong) => {
-                html! { <p class="wrong" data-testid="own-wrong" role="alert">{ wrong }</p> }
+                html! { <p class="lab-problem" data-testid="own-wrong" role="alert">{ wrong }</p> }
             }
-        }
-    });
+        });
     let status = cached_status(&text, w.lang());
     let oninput = cx.link.callback(|e: InputEvent| {
         Event::Page(Msg::Form(FormMsg::SetField(0, platform::value_of_input(&e))))
     });
     html! {
         <form
-            class="sentence own"
+            class="lab-form"
             data-testid="form"
             data-asks={form.kind.id()}
-            onsubmit={cx.link.callback(|e: SubmitEvent| {
-                e.prevent_default();
-                Event::Page(Msg::Form(FormMsg::Submit))
-            })}
+            onsubmit={submit(cx)}
         >
+            <b>{ t!(w, "action-own") }</b>
             <p>{ t!(w, "form-own") }</p>
             <code>{ "redis-cli -p 7000 cluster nodes" }</code>
             <textarea id="own" data-testid="own-text" aria-label="CLUSTER NODES" spellcheck="false" value={text} {oninput} />
             { for status.map(|it| state_line(cx, it.state.id(), &it.text)) }
             { for summary }
-            <button type="submit" class="main" data-testid="form-done">{ t!(w, "do-it") }</button>
-            <button type="button" class="main quiet" data-testid="form-cancel" onclick={cx.on(Msg::Dismiss)}>{ t!(w, "cancel") }</button>
+            <div class="lab-buttons">
+                <button type="submit" class="site-button filled" data-testid="form-done" aria-disabled={is_empty.to_string()}>{ t!(w, "do-it") }</button>
+            </div>
         </form>
     }
 }
