@@ -74,7 +74,8 @@ fn action_button(
     let down = cx.page.stopped_target(button, &inputs);
     let order = lesson.press_order(at, pick.map(|_| &inputs));
     let numbers = order.iter().skip(order.len().saturating_sub(MAX_ORDER_NUMBERS));
-    let is_disabled = down.is_some() || lesson.is_reviewing();
+    let is_reviewing = lesson.is_reviewing() && lesson.target_stop().is_none();
+    let is_disabled = down.is_some() || is_reviewing;
     let press = Msg::Lesson(LessonMsg::Pressed(Press::Button(at, inputs)));
     html! {
         <button
@@ -83,7 +84,7 @@ fn action_button(
             data-action={at.to_string()}
             data-value={pick.cloned()}
             aria-disabled={is_disabled.then_some("true")}
-            title={lesson.is_reviewing().then(|| t!(w, "lesson-reviewing"))}
+            title={is_reviewing.then(|| t!(w, "lesson-reviewing"))}
             onclick={(!is_disabled).then(|| cx.on(press))}
         >
             { pick.cloned().unwrap_or_else(|| plain_text(&button.label)) }
