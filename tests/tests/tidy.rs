@@ -10,8 +10,12 @@ mod advice;
 mod documents;
 #[path = "tidy/imports.rs"]
 mod imports;
+#[path = "tidy/styles.rs"]
+mod styles;
 #[path = "tidy/syntax.rs"]
 mod syntax;
+#[path = "tidy/wording.rs"]
+mod wording;
 
 use std::{
     fs,
@@ -248,47 +252,4 @@ fn the_top_level_is_what_it_is() {
         .collect();
     found.dedup();
     assert_none("something new stands at the top level", &found);
-}
-
-/// Words that stop a reader whose second language is English. Ids may have them.
-#[test]
-fn readers_are_told_in_plain_english() {
-    let hard = [
-        "whom",
-        "Whom",
-        "whoever",
-        "Whoever",
-        "blow",
-        "mend",
-        "mended",
-        "anew",
-        "once more",
-        "Once more",
-        "by lot",
-        "in vain",
-        "shall",
-    ];
-    let kinds = ["lesson.en.md", ".txt", ".ftl"];
-    let is_read = |file: &File| {
-        let is_text = ["tutorial/", "web/"].iter().any(|folder| file.path.starts_with(folder));
-        // These hold ids, lines of servers, and other people's licences.
-        let others = ["/plan.txt", ".license.txt", "/LICENSE.txt"];
-        is_text && !is_test_file(&file.path) && !others.iter().any(|end| file.path.ends_with(end))
-    };
-    let mut found = Vec::new();
-    for file in kinds.into_iter().flat_map(files).filter(is_read) {
-        let is_comment = |row: &str| !file.path.ends_with(".md") && row.starts_with('#');
-        let rows = (1..).zip(file.text.lines());
-        for (line, row) in rows.filter(|(_, row)| !is_comment(row) && !row.starts_with("id: ")) {
-            // An id stands behind a title, or before a message.
-            let said = row.split(" {#").next().unwrap_or_default();
-            let said = said
-                .split_once(" = ")
-                .filter(|_| file.path.ends_with(".ftl"))
-                .map_or(said, |it| it.1);
-            let words = hard.iter().filter(|word| !find_word(said, word).is_empty());
-            found.extend(words.map(|word| format!("{}:{line}: `{word}`", file.path)));
-        }
-    }
-    assert_none("say it as you would to a colleague", &found);
 }
