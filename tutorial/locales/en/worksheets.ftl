@@ -73,7 +73,7 @@ failover-check-replica = Check that the replica of 7002 is in sync.
 failover-kill = Kill 7002, as kill -9 does. After five seconds, the others agree that it is down.
 failover-write = A moment later, 7005 has taken over the slots of 7002, and you can write foo again.
 failover-read-log = The log of 7005 shows the steps: it waited, asked for votes, and won.
-failover-restart = Restart 7002. It becomes a replica, which the output calls “slave”.
+failover-restart = Restart 7002: it comes back as a replica, which the output calls “slave”.
 
 ## 10-refused
 
