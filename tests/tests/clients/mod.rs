@@ -8,6 +8,8 @@
 #![allow(clippy::unwrap_used, clippy::panic, reason = "helpers of tests are tests")]
 
 mod lesson;
+mod project;
+mod samples;
 mod sentinel;
 
 use std::{
