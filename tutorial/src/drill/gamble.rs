@@ -15,7 +15,7 @@ use slotscope_core::{
 
 use super::{
     Drill, DrillSession, Messages, Outcome, Step, Variant, outcome::close_alert,
-    session::SessionState, world::DrillWorld,
+    session::SessionState, shell::ID_PREFIX_MIN, world::DrillWorld,
 };
 
 /// The number of seeds per cause, including the drill's own. If node IDs decide the result, as in
@@ -154,12 +154,12 @@ impl AlternateWorld {
         let mut state = SessionState::clone(&start.initial);
         for (n, entry) in session.entries().iter().enumerate() {
             state.drill_world.advance_to(entry.at);
-            let output = state.execute(&match &entry.step {
+            let outcome = state.execute(&match &entry.step {
                 Step::Line(line) => Step::Line(with_ids(line, &ids)),
                 other => other.clone(),
             });
             let differs = entry.step == Step::Stage
-                || without_digits(&output) != without_digits(&entry.output);
+                || without_digits(&outcome.output) != without_digits(&entry.output);
             has_seen_the_same &= n >= last_change || !differs;
         }
         state.drill_world.advance_to(outcome.closed_at);
@@ -194,10 +194,13 @@ fn node_ids(drill_world: &DrillWorld) -> Vec<Option<NodeId>> {
     hosts(drill_world).map(|host| id(host).map(|line| line.id)).collect()
 }
 
-/// A line with the node IDs of the other world.
+/// A line with the node IDs of the other world, whole or abbreviated.
 fn with_ids(line: &str, ids: &[(Option<NodeId>, Option<NodeId>)]) -> String {
     let pairs = ids.iter().filter_map(|(own, other)| own.zip(*other));
-    pairs.fold(line.to_owned(), |line, (own, other)| line.replace(own.as_str(), other.as_str()))
+    pairs.fold(line.to_owned(), |line, (own, other)| {
+        let (own, other) = (own.as_str(), other.as_str());
+        (ID_PREFIX_MIN..=own.len()).rev().fold(line, |line, n| line.replace(&own[..n], &other[..n]))
+    })
 }
 
 /// Removes the digits from output, because times and offsets vary at random.

@@ -13,7 +13,9 @@ use slotscope_core::{
 };
 
 use super::{
-    Drill, DrillError, Fault, Messages, Script, Source, Story, Variant, shell::Shell,
+    Connection, Drill, DrillError, Fault, Messages, Script, Source, Story, Variant,
+    shell::{Place, Shell},
+    split_prompt,
     world::DrillWorld,
 };
 use crate::{Lang, LineRequest, TypedLine};
@@ -32,6 +34,10 @@ pub struct LineResult {
     pub output: String,
     /// The prompt for the next line.
     pub prompt: String,
+    /// The shell's own error messages in the output.
+    pub errors: Vec<String>,
+    /// The server that gets the next bare command.
+    pub connection: Option<Connection>,
 }
 
 /// The shell of a lesson, which keeps its state between lines.
@@ -50,15 +56,20 @@ impl LessonShell {
         let mut drill_world = DrillWorld::start(Rc::new(drill(plan, journal, at, messages)))?;
         let mut shell = if is_first { Shell::default() } else { self.0.clone() };
         // A button may have been pressed since the manager asked.
-        shell.enter_lesson(drill_world.world.terminal() == Terminal::Asks);
+        shell.enter(Place::Lesson, drill_world.world.terminal() == Terminal::Asks);
         self.0 = shell.clone();
         let line = line.trim().replace(char::is_control, " ");
         let mut typed =
             TypedLine { line: line.chars().take(LINE_MAX).collect(), ..TypedLine::default() };
         let mut output = messages.count("line-too-long", LINE_MAX);
+        let mut errors = vec![output.clone()];
         if typed.line == line {
             drill_world.monitoring.printed.clear();
-            output = shell.execute(&line, &mut drill_world).0;
+            let outcome = shell.execute(&line, &mut drill_world, None);
+            (output, errors) = (outcome.output, outcome.errors);
+            if let Some((_, rest)) = split_prompt(&line).filter(|_| !outcome.needs_prompt) {
+                typed.line = rest.into();
+            }
             let has_waited = drill_world.now().ms_since(at) >= PROPAGATION_MS;
             drill_world.wait(if drill_world.changes > 0 && !has_waited {
                 PROPAGATION_MS
@@ -68,6 +79,7 @@ impl LessonShell {
             let since = |then: Instant| then.as_micros() - at.as_micros();
             if drill_world.now().ms_since(at) > TypedLine::MAX_DURATION_MS {
                 output = messages.count("practice-too-long", TypedLine::MAX_DURATION_MS / 1000);
+                errors = vec![output.clone()];
             } else {
                 let new = drill_world.world.journal().iter().skip(done);
                 typed.actions = new.map(|entry| (since(entry.at), entry.action.clone())).collect();
@@ -82,12 +94,23 @@ impl LessonShell {
                 self.0 = shell;
             }
         }
-        Ok(LineResult { typed, output, prompt: self.0.prompt().to_string() })
+        Ok(LineResult {
+            typed,
+            output,
+            prompt: self.0.prompt().to_string(),
+            errors,
+            connection: self.0.connection,
+        })
     }
 }
 
 /// Wraps a lesson's run in a drill without a story, whose alert is at `at`.
-fn drill(plan: Plan, journal: Vec<TimedAction>, at: Instant, messages: Messages) -> Drill {
+pub(super) fn drill(
+    plan: Plan,
+    journal: Vec<TimedAction>,
+    at: Instant,
+    messages: Messages,
+) -> Drill {
     let fault = |TimedAction { at, action }| Fault { at, action, job: None };
     let faults = journal.into_iter().map(fault).collect();
     let script = Script { faults, alert_at: at, ..Script::new(plan) };

@@ -7,7 +7,7 @@
 //! | `pasted_outage`, `names` | a drill generated from the user's own cluster, and its server names |
 //! | `recording` | the user's steps, as a file and as a link |
 //! | `session`, `world`, `monitoring`, `slow_sync` | a simulated run, its cluster, and its logs and writes |
-//! | `shell`, `lesson_shell`, `read_only` | the simulated shell, its use in lessons, and read-only commands |
+//! | `shell`, `lesson_shell`, `lab_shell`, `read_only` | the simulated shell, its use in lessons and the Lab, and read-only commands |
 //! | `tools`, `log` | the output of the tools that simulated and real drills share |
 //! | `observation`, `outcome`, `judge` | collecting [`Findings`], and the verdict on them |
 //! | `debrief`, `postmortem` | the analysis of a run, and its Markdown form |
@@ -21,6 +21,7 @@ mod error;
 mod folder;
 mod gamble;
 mod judge;
+mod lab_shell;
 mod lesson_shell;
 mod log;
 mod messages;
@@ -41,11 +42,13 @@ mod tools;
 mod variant;
 mod world;
 
+pub use crate::prompt::{is_server_command, split_prompt};
 pub use debrief::{Debrief, TurningPoint};
 pub use effect::LineEffect;
 pub use error::{DrillError, FileError};
 pub use folder::{Folder, monthly_drill};
 pub use judge::{ClientImpact, Findings, Flaw, Judgement, SecondFault, Server, Setting, Verdict};
+pub use lab_shell::{AddressBook, LabLine, LabShell};
 pub use lesson_shell::{LessonShell, LineResult};
 pub use log::{LogLine, fold_log};
 pub use messages::{Messages, format_clock};
@@ -58,7 +61,7 @@ pub use read_only::is_read_only;
 pub use recording::{DecodedRecording, Recording, Source, Step};
 pub use script::{Fault, FaultTarget, Job, Machine, Requirement, Rules, Script};
 pub use session::{DrillSession, Entry, HINT_MS, LINE_MS, STAGE_MS};
-pub use shell::Prompt;
+pub use shell::{Connection, Prompt, expand_node_id, programs, strip_prompt};
 pub use story::{Procedure, Story};
 pub use tools::{APP_WINDOW_MS, sleep_ms};
 pub use variant::Variant;

@@ -7,7 +7,7 @@ use std::{
 
 use slotscope_core::{
     node::Snapshot,
-    sim::{ClientEvent, HostIdx, What, World},
+    sim::{ClientEvent, HostIdx, Record, What, World},
     slot::{Slot, key_slot},
     time::Instant,
 };
@@ -82,12 +82,18 @@ pub(super) struct Monitoring {
 impl Monitoring {
     /// Processes the simulator's new records.
     pub(super) fn update(&mut self, world: &World) {
-        for record in world.records(self.next) {
+        self.read(world.records(self.next), world);
+    }
+
+    /// Processes records that end at the world's present.
+    pub(super) fn read(&mut self, records: &[Record], world: &World) {
+        for record in records {
             let at = record.at;
             match (&record.what, record.host) {
                 (What::Log { level, role, line }, Some(host)) => {
-                    let port =
-                        world.plan().nodes.get(usize::from(host.0)).map_or(0, |node| node.port);
+                    let index = usize::from(host.0);
+                    let added = || world.hosts().get(index).map_or(0, |host| host.port);
+                    let port = world.plan().nodes.get(index).map_or_else(added, |node| node.port);
                     let text = format!("{} {line}", level.mark()).into();
                     self.log.push(LogLine { at, port, role: *role, text });
                 }

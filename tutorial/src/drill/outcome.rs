@@ -139,6 +139,7 @@ impl ObservedCluster for DrillWorld {
             monitoring: self.monitoring.clone(),
             stopped: self.stopped.clone(),
             changes: self.changes,
+            performed: None,
         }
     }
 

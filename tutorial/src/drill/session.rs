@@ -6,8 +6,9 @@ use std::rc::Rc;
 use slotscope_core::time::Instant;
 
 use super::{
-    ClientImpact, Drill, DrillError, Prompt, Recording, Scene, Step, WriteTimeline,
-    shell::{Shell, TimeCost},
+    ClientImpact, Connection, Drill, DrillError, Prompt, Recording, Scene, Step, WriteTimeline,
+    shell::{LineOutcome, Shell, TimeCost},
+    split_prompt,
     world::DrillWorld,
 };
 
@@ -34,6 +35,8 @@ pub struct Entry {
     pub prompt: Prompt,
     /// The terminal's output, or the hint.
     pub output: String,
+    /// The shell's own error messages in the output.
+    pub errors: Vec<String>,
     /// Whether the step changed the cluster.
     pub is_change: bool,
 }
@@ -58,12 +61,13 @@ pub struct DrillSession {
 }
 
 impl SessionState {
-    pub(super) fn execute(&mut self, step: &Step) -> String {
+    pub(super) fn execute(&mut self, step: &Step) -> LineOutcome {
+        let mut outcome = LineOutcome::default();
         let (output, ms) = match step {
-            Step::Line(line) => match self.shell.execute(line, &mut self.drill_world) {
-                (output, TimeCost::Line) => (output, LINE_MS),
-                (output, TimeCost::Free) => (output, 0),
-            },
+            Step::Line(line) => {
+                outcome = self.shell.execute(line, &mut self.drill_world, None);
+                (outcome.output, if outcome.time_cost == TimeCost::Line { LINE_MS } else { 0 })
+            }
             Step::Wait(ms) => (String::new(), (*ms).min(self.drill_world.remaining_ms())),
             Step::Stage => (String::new(), STAGE_MS),
             Step::Hint => match self.drill_world.drill.story.hints.get(self.hints) {
@@ -76,7 +80,7 @@ impl SessionState {
         };
         self.drill_world.wait(ms);
         self.drill_world.forget_records();
-        output
+        LineOutcome { output, ..outcome }
     }
 }
 
@@ -134,13 +138,18 @@ impl DrillSession {
             return Err(DrillError::SessionOver(messages));
         }
         let before = self.state.clone();
-        let output = self.state.execute(&step);
+        let LineOutcome { output, errors, needs_prompt, .. } = self.state.execute(&step);
+        if let Step::Line(line) = &mut step
+            && let Some((_, rest)) = split_prompt(line).filter(|_| !needs_prompt)
+        {
+            *line = rest.into();
+        }
         let (at, prompt) = (before.drill_world.now(), before.shell.prompt());
         let is_change = self.state.drill_world.changes > before.drill_world.changes;
         if is_change {
             self.checkpoints.push((self.entries.len(), Rc::new(before)));
         }
-        self.entries.push(Entry { step, at, prompt, output, is_change });
+        self.entries.push(Entry { step, at, prompt, output, errors, is_change });
         Ok(&self.entries[self.entries.len() - 1])
     }
 
@@ -166,6 +175,12 @@ impl DrillSession {
     #[must_use]
     pub const fn prompt(&self) -> Prompt {
         self.state.shell.prompt()
+    }
+
+    /// The server that gets the next bare command; `None` before the first line with a prompt.
+    #[must_use]
+    pub const fn connection(&self) -> Option<Connection> {
+        self.state.shell.connection
     }
 
     /// The number of unused hints.

@@ -41,6 +41,8 @@ pub(super) struct DrillWorld {
     pub stopped: Vec<String>,
     /// The number of changes that the user has made.
     pub changes: u32,
+    /// The user's actions, if they are to be repeated in another world.
+    pub performed: Option<Vec<TimedAction>>,
 }
 
 impl DrillWorld {
@@ -61,6 +63,7 @@ impl DrillWorld {
             monitoring: Monitoring::default(),
             stopped: Vec::new(),
             changes: 0,
+            performed: None,
         };
         drill_world.advance_to(alert_at);
         Ok(drill_world)
@@ -111,9 +114,18 @@ impl DrillWorld {
             other => other.is_mutating(),
         };
         self.changes += u32::from(is_change);
+        if let Some(performed) = &mut self.performed {
+            performed.push(TimedAction { at: self.world.now(), action: action.clone() });
+        }
         let reply = self.world.interject(action);
         self.monitoring.update(&self.world);
         reply
+    }
+
+    /// The machine with this port. In the Lab, a new server may have the port of a removed one.
+    pub(super) fn host(&self, port: u16) -> Option<HostIdx> {
+        let hosts = (0..).map(HostIdx).zip(self.world.hosts());
+        hosts.filter(|(_, host)| host.port == port && !host.gone).map(|(index, _)| index).last()
     }
 
     pub(super) fn is_up(&self, host: HostIdx) -> bool {

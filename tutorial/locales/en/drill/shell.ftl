@@ -1,24 +1,35 @@
 ### The simulated shell.
 
 help =
-    Look:
-      app                                  what the application saw in the last 10 s
-      log, log PORT                        the logs of all servers, or of one
-      redis-cli -p PORT CLUSTER NODES      any command, also INFO replication, CONFIG GET …
+    Inspect:
+      app                                  # what the application saw in the last 10 s
+      log, log PORT                        # the logs of all servers, or of one
+      redis-cli -p PORT CLUSTER NODES      # any command, also INFO replication, CONFIG GET …
       redis-cli --cluster check 127.0.0.1:PORT
-      map, ping PORT PORT, df, du, jobs    machines, network, disks, scheduled jobs
-      ls PORT, cat PORT/redis.conf         a server's files
-    Act:
+      map, ping PORT PORT, df, du, jobs    # machines, network, disks, scheduled jobs
+      ls PORT, cat PORT/redis.conf         # a server's files
+    Change:
       start PORT, stop PORT, restart PORT
-      redis-cli -p PORT CONFIG SET NAME VALUE        until its next start; '' is an empty value
-      redis-cli -p PORT CONFIG REWRITE               writes its settings to its file
-      redis-cli -p PORT CLUSTER FAILOVER             this replica takes over
-      redis-cli --cluster fix 127.0.0.1:PORT         repairs what check finds
-      redis-cli --cluster call 127.0.0.1:PORT …      one command for all servers
+      redis-cli -p PORT CONFIG SET NAME VALUE        # until its next start; '' is an empty value
+      redis-cli -p PORT CONFIG REWRITE               # writes its settings to its file
+      redis-cli -p PORT CLUSTER FAILOVER             # this replica takes over
+      redis-cli --cluster fix 127.0.0.1:PORT         # repairs what check finds
+      redis-cli --cluster call 127.0.0.1:PORT …      # one command for all servers
       jobs stop NAME, rm PATH, sleep 60
     Also: | grep, head, tail, wc, sort, cut, awk, sed, xargs; echo, printf, seq; $( ); loops with for, while and until
-    A line takes 5 s of cluster time. Help and typing mistakes are free. The servers are close to Redis 7.0.
-not-found = { $name }: command not found. Type help to see what this terminal knows.
+    A command takes 5 s of cluster time. Help and typing mistakes take no time.
+not-found = { $name }: command not found. Type help for a list of commands.
+not-found-near = { $name }: command not found. Did you mean { $other }? Type help for a list of commands.
+did-you-mean = Did you mean { $other }?
+no-firewall = There is no { $name } here. Commands cannot change the simulated network.
+no-address = Your cluster has no server at this host and port. Without -p, the port is 6379.
+connected = Commands now go to { $n }.
+connected-following = Commands now go to { $n }, and redirections are followed. Type exit to stop following them.
+usage-connect = Name a server by its port: connect { $other }
+help-prompt =
+    GET foo, CLUSTER NODES, INFO …      # sent to the server in the prompt
+    connect { $n }                        # changes the server in the prompt
+    Tab, ↑, ↓, clear                    # complete a word, recall a command, clear the output
 one-terminal = { $name } is not needed: this terminal reaches all machines. Try log { $port }, or type help.
 no-editor = There is no { $name } here. Read a file with cat { $port }/redis.conf; change it with CONFIG SET and CONFIG REWRITE.
 use-start = There is no { $name } here. Use start { $port }, stop { $port } or restart { $port }.
@@ -41,7 +52,7 @@ usage-start = Say which server: start { $port }, stop { $port } or restart { $po
 usage-ping = Name one server or two: ping { $port } { $other }
 usage-jobs = (jobs stop NAME stops a job; jobs start NAME lets it run again.)
 usage-sleep = Say how long, at most an hour: sleep 30, or sleep 2m.
-usage-rm = Say what to remove. df and du show what takes up room.
+usage-rm = Say what to remove. df and du show what uses the disk space.
 usage-filter = This terminal does not understand that. It knows: { $form }
 needs-input = { $name } needs a file, or a pipe before it: log | { $name } …
 repeated =
@@ -52,8 +63,8 @@ repeated =
 app = Last 10 s: { $ok } writes OK, { $failed } failed
 app-missed =
     { $n ->
-        [one] 1 read did not find a write that had been confirmed
-       *[other] { $n } reads did not find a write that had been confirmed
+        [one] 1 read did not find an acknowledged write
+       *[other] { $n } reads did not find an acknowledged write
     }
 app-stale =
     { $n ->
@@ -70,21 +81,21 @@ runs-already = { $n } is already running.
 stopped-already = { $n } is not running.
 stopped = { $n } has stopped.
 started = { $n } has started.
-ended-at-once = { $n } started and ended at once. See log { $n }.
+ended-at-once = { $n } exited right after starting. See log { $n }.
 unreadable-file = { $name } cannot be read here. Each server has a folder with three text files: { $port }/redis.conf, { $port }/redis.log and { $port }/nodes.conf.
-rm-needed = { $name } was not removed: it does not exist, or a server needs it. du shows what takes up room.
+rm-needed = { $name } was not removed: it does not exist, or a server needs it. du shows what uses the disk space.
 rm-nothing = There is nothing to remove in { $name }.
-rm-one = One file frees too little. All of them: rm { $n }/old/*
+rm-one = Removing one file does not free enough space. Remove all old dumps: rm { $n }/old/*
 removed = Removed the old dumps. The disk of { $n } has room again.
 
-## The same shell in a lesson task
+## The same shell in lessons and the Lab
 
 practice-help =
-    redis-cli -p { $n } CLUSTER NODES
-    redis-cli --cluster check 127.0.0.1:{ $n }
-    kill -9 { $n }, stop { $n }, start { $n }
-    log { $n }, app, | grep, | tail, $( )
-    Time stands still between lines. A change takes 1 s; sleep 5 lets more pass.
+    redis-cli -c -p { $n } GET foo        # -p picks a server, -c follows redirections
+    redis-cli --cluster check           # also fix, reshard, add-node and help
+    kill -9 { $n }, start { $n }, log { $n }  # kill a server, start it, read its log
+    CLUSTER NODES | grep master         # also head, tail, wc, sort, awk, $( ) and loops
+practice-clock = sleep 5                             # lets 5 s pass; time is paused between commands
 practice-process = Name a server by its port: redis-server { $port }.conf, kill -9 { $port }. Other signals: -TERM, -STOP, -CONT.
-practice-too-long = In a lesson, a line may take at most { $n } s. Nothing was changed.
-practice-time = (Time stands still now. sleep 10 lets the others notice.)
+practice-too-long = A command may take at most { $n } s of cluster time. Nothing was changed.
+practice-time = (Time is paused. Type sleep 10 so that the other servers can detect the failure.)

@@ -10,7 +10,8 @@ use slotscope_core::{
 };
 
 use super::{
-    CommandError, CommandResult, Interpreter, Pipes, Prompt, TEXT_MAX, TimeCost, error::SyntaxError,
+    CommandError, CommandResult, Connection, Interpreter, Pipes, Place, Prompt, TEXT_MAX, TimeCost,
+    error::SyntaxError, vocabulary::nearest_subcommand,
 };
 
 /// How long the simulated user waits before pressing Ctrl-C: for a command (`SHUTDOWN` waits ten
@@ -35,6 +36,7 @@ const STATEFUL: [&str; 12] = [
 ];
 
 /// The options before the command.
+#[derive(Default)]
 struct Options<'a> {
     host: &'a str,
     port: Option<&'a str>,
@@ -45,9 +47,10 @@ struct Options<'a> {
 }
 
 /// How `redis-cli` uses its standard input.
-#[derive(Clone, Copy, PartialEq, Eq)]
+#[derive(Clone, Copy, Default, PartialEq, Eq)]
 enum Input {
     /// One command per line, unless the arguments contain a command.
+    #[default]
     Commands,
     /// `-x`: the last argument of its command.
     LastArgument,
@@ -57,14 +60,7 @@ enum Input {
 
 impl Interpreter<'_> {
     pub(super) fn cli(&mut self, args: &[&str], pipes: Pipes<'_>) -> CommandResult {
-        let mut options = Options {
-            host: "",
-            port: None,
-            password: None,
-            follows: false,
-            is_raw: !pipes.is_terminal,
-            input: Input::Commands,
-        };
+        let mut options = Options { is_raw: !pipes.is_terminal, ..Options::default() };
         let mut keys = ["KEYS", ""];
         let mut args = args;
         while let [option, rest @ ..] = args
@@ -102,22 +98,16 @@ impl Interpreter<'_> {
                 _ => return Err(CommandError::UnknownCliOption((*option).into())),
             };
         }
-        let pasted =
-            self.pasted_port(&format!("{}:{}", options.host, options.port.unwrap_or("6379")));
-        let pasted =
-            pasted.or_else(|| self.pasted_port(options.host).filter(|_| options.port.is_none()));
-        let mut port = match (pasted, options.port) {
-            (Some(port), _) => port,
-            // Any other host is ignored, because all simulated servers share one address.
-            (None, Some(port)) => self.port(port)?,
-            (None, None) => return Err(CommandError::Usage("cli-port")),
-        };
+        let mut port = self.target_port(&options)?;
         let host = self.connect(port)?;
         if let Some(password) = options.password {
             let refused = self.send(host, &["AUTH", password]).as_error().map(str::to_owned);
             self.terminal.extend(refused.map(|error| format!("AUTH failed: {error}\n")));
         }
         if args.is_empty() && pipes.input.is_none() {
+            if self.connection().is_some() {
+                return Ok(self.switch_server(port, options.follows));
+            }
             self.shell.prompt = Prompt::Cli { port, follows: options.follows };
             return Ok(self.messages.text("cli-prompt"));
         }
@@ -125,10 +115,40 @@ impl Interpreter<'_> {
         let text = self.send_all(&mut port, &commands, &options);
         let is_stateful =
             |word: &String| STATEFUL.iter().any(|name| word.eq_ignore_ascii_case(name));
-        if options.password.is_some() || commands.iter().flatten().flatten().any(is_stateful) {
+        let has_state =
+            options.password.is_some() || commands.iter().flatten().flatten().any(is_stateful);
+        // The Lab stays connected, so that a subscription keeps printing.
+        if has_state && self.shell.place != Place::Lab {
             self.disconnect(port);
         }
         text
+    }
+
+    /// The server that `-h` and `-p` name, or else that of the prompt.
+    fn target_port(
+        &mut self,
+        &Options { host, port, .. }: &Options<'_>,
+    ) -> Result<u16, CommandError> {
+        let pasted = self.pasted_port(&format!("{host}:{}", port.unwrap_or("6379")));
+        let pasted = pasted.or_else(|| self.pasted_port(host).filter(|_| port.is_none()));
+        let is_foreign = !host.is_empty() && self.addresses.is_some_and(|it| !it.is_local(host));
+        match (pasted, port) {
+            (Some(port), _) => Ok(port),
+            _ if is_foreign => Err(CommandError::Usage("no-address")),
+            // Any other host is ignored, because all simulated servers share one address.
+            (None, Some(port)) => self.port(port),
+            (None, None) => {
+                self.connection().map(|it| it.port).ok_or(CommandError::Usage("cli-port"))
+            }
+        }
+    }
+
+    /// Sends a command to the server of the prompt. The connection stays open.
+    pub(super) fn send_bare(&mut self, args: &[&str], pipes: Pipes<'_>) -> CommandResult {
+        let Connection { mut port, follows } =
+            self.connection().ok_or(CommandError::Usage("cli-port"))?;
+        let options = Options { follows, is_raw: !pipes.is_terminal, ..Options::default() };
+        self.send_all(&mut port, &commands(args, "", Input::Commands), &options)
     }
 
     /// Sends commands one after the other; `None` is a line that could not be read.
@@ -149,14 +169,33 @@ impl Interpreter<'_> {
                 errors += 1;
                 continue;
             };
+            let takes_ids = args.len() > 2
+                && args[0].eq_ignore_ascii_case("cluster")
+                && !args[1].eq_ignore_ascii_case("keyslot");
+            let expand =
+                |word: &String| if takes_ids { self.expand_node_ids(word) } else { word.clone() };
+            let args: Vec<String> = args.iter().map(expand).collect();
             let args: Vec<&str> = args.iter().map(String::as_str).collect();
             let reply = self.send_following(port, &args, options.follows)?;
+            // The prompt moves to the server that answered.
+            if let Some(connection) =
+                self.shell.connection.as_mut().filter(|_| self.is_single_command)
+            {
+                connection.port = *port;
+            }
             errors += usize::from(reply.as_error().is_some());
             if (options.input != Input::Bulk || reply.as_error().is_some()) && text.len() < TEXT_MAX
             {
                 let printed = if options.is_raw { raw(&reply) } else { reply.to_text() };
                 text += printed.trim_end_matches('\n');
                 text.push('\n');
+            }
+            if let [container, name, ..] = args[..]
+                && !options.is_raw
+                && reply.as_error().is_some_and(|error| error.contains("nknown subcommand"))
+                && let Some(nearest) = nearest_subcommand(container, name)
+            {
+                text += &(self.messages.format("did-you-mean", &[("other", &nearest)]) + "\n");
             }
         }
         if options.input == Input::Bulk {
@@ -198,6 +237,7 @@ impl Interpreter<'_> {
 
     /// Answers a question of the cluster manager.
     pub(super) fn answer(&mut self, line: &str) -> CommandResult {
+        let line = &self.expand_node_ids(line);
         self.time_cost = TimeCost::Line;
         self.drill_world.act(if line == "^C" {
             Action::Interrupt
@@ -214,10 +254,17 @@ impl Interpreter<'_> {
         // Translate only addresses, not node IDs or numbers.
         let address = |word: &&str| match self.pasted_port(word).filter(|_| word.contains(':')) {
             Some(port) => format!("127.0.0.1:{port}"),
-            None => word.replace("localhost:", "127.0.0.1:"),
+            None => self.expand_node_ids(word).replace("localhost:", "127.0.0.1:"),
         };
-        let args = args.iter().map(address).collect();
+        let mut args: Vec<String> = args.iter().map(address).collect();
+        // There is only one cluster, so its address is optional.
+        if args.len() == 1 && args[0] != "help" {
+            args.extend(self.connection().map(|it| format!("127.0.0.1:{}", it.port)));
+        }
         self.drill_world.act(Action::Manage(args));
+        if self.is_detached() {
+            return Ok(std::mem::take(&mut self.drill_world.monitoring.printed));
+        }
         Ok(self.run_manager(input))
     }
 
@@ -244,7 +291,7 @@ impl Interpreter<'_> {
     fn connect(&mut self, port: u16) -> Result<HostIdx, CommandError> {
         self.time_cost = TimeCost::Line;
         let script = &self.drill_world.drill.script;
-        let reason = match script.host(port) {
+        let reason = match self.drill_world.host(port) {
             Some(host) if self.drill_world.is_up(host) => return Ok(host),
             Some(_) if script.is_unreachable(port, self.drill_world.now()) => "No route to host",
             Some(_) | None => "Connection refused",
@@ -286,9 +333,10 @@ impl Interpreter<'_> {
             return reply;
         }
         // A delayed reply arrives as text. After `SHUTDOWN`, none arrives.
-        let is_over = self.drill_world.wait_for(REPLY_TIMEOUT_MS, |drill_world| {
-            drill_world.monitoring.answer.is_some() || !drill_world.is_up(host)
-        });
+        let is_over = self.is_detached()
+            || self.drill_world.wait_for(REPLY_TIMEOUT_MS, |drill_world| {
+                drill_world.monitoring.answer.is_some() || !drill_world.is_up(host)
+            });
         Value::Status(
             self.drill_world
                 .monitoring
@@ -298,9 +346,8 @@ impl Interpreter<'_> {
         )
     }
 
-    fn disconnect(&mut self, port: u16) {
-        if let Some(host) =
-            self.drill_world.drill.script.host(port).filter(|host| self.drill_world.is_up(*host))
+    pub(super) fn disconnect(&mut self, port: u16) {
+        if let Some(host) = self.drill_world.host(port).filter(|host| self.drill_world.is_up(*host))
         {
             self.drill_world.act(Action::Command(host, vec!["QUIT".into()]));
         }

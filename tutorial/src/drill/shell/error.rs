@@ -1,5 +1,6 @@
 //! Why a command of the simulated shell fails, and the message that the terminal shows.
 
+use super::vocabulary::nearest_command;
 use crate::drill::{Drill, DrillError};
 
 /// Why a line cannot be parsed.
@@ -77,9 +78,12 @@ impl CommandError {
         match self {
             Self::Syntax(error) => messages.text(error.message_id()),
             Self::Drill(error) => error.to_string(),
-            Self::NotFound(name) => {
-                messages.format(not_found_id(name), &[("name", name), ("port", first)])
-            }
+            Self::NotFound(name) => match (not_found_id(name), nearest_command(name)) {
+                ("not-found", Some(nearest)) => {
+                    messages.format("not-found-near", &[("name", name), ("other", &nearest)])
+                }
+                (id, _) => messages.format(id, &[("name", name), ("port", first)]),
+            },
             Self::Usage(id) => messages.format(id, &[("port", first), ("other", last)]),
             Self::UnsupportedForm(form) => messages.format("usage-filter", &[("form", form)]),
             Self::NeedsInput(name) => messages.format("needs-input", &[("name", name)]),
@@ -106,6 +110,7 @@ impl CommandError {
 fn not_found_id(name: &str) -> &'static str {
     match name {
         "ssh" | "cd" | "kubectl" | "docker" | "ps" | "top" | "uptime" => "one-terminal",
+        "iptables" | "tc" => "no-firewall",
         "vi" | "vim" | "nano" | "sed" => "no-editor",
         "kill" | "pkill" | "redis-server" | "valkey-server" | "reboot" => "use-start",
         "cluster" | "info" | "config" | "get" | "dbsize" | "role" => "is-for-server",

@@ -2,7 +2,7 @@
 
 use slotscope_core::sim::{Action, HostIdx};
 
-use super::{CommandError, CommandResult, Interpreter, TimeCost};
+use super::{CommandError, CommandResult, Interpreter, Place, TimeCost};
 use crate::{
     TypedLine,
     drill::{APP_WINDOW_MS, ServerNames, fold_log, format_clock, sleep_ms},
@@ -52,10 +52,10 @@ impl Interpreter<'_> {
             ("sleep" | "wait", [time]) => {
                 let ms = sleep_ms(time).ok_or(CommandError::Usage("usage-sleep"))?;
                 // A lesson rejects a line that takes too long, so stop just after its limit.
-                let limit_ms = if self.shell.is_lesson {
-                    TypedLine::MAX_DURATION_MS + 1
-                } else {
+                let limit_ms = if self.is_drill() {
                     self.drill_world.remaining_ms()
+                } else {
+                    TypedLine::MAX_DURATION_MS + 1
                 };
                 self.drill_world.wait(ms.min(limit_ms));
                 return Ok(String::new());
@@ -76,6 +76,15 @@ impl Interpreter<'_> {
     pub(super) fn process(&mut self, name: &str, args: &[&str]) -> CommandResult {
         let (signals, named): (Vec<&str>, Vec<&str>) =
             args.iter().partition(|word| word.starts_with('-'));
+        if name != "kill" && self.shell.place == Place::Lab {
+            // `--port 7006`, or the name or folder of its file: `7006.conf`, `./7006/redis.conf`.
+            let numbers = named.iter().flat_map(|word| word.split(|ch: char| !ch.is_ascii_digit()));
+            let port = numbers.filter_map(|part| part.parse().ok()).find(|port| *port > 1023);
+            if let Some(port) = port.filter(|port| self.drill_world.host(*port).is_none()) {
+                self.drill_world.act(Action::Add(port));
+                return Ok(self.messages.count("started", port));
+            }
+        }
         let port = named.iter().find_map(|word| self.port(word).ok());
         let port = port.ok_or(CommandError::Usage("practice-process"))?;
         let host = self.machine(port)?;
@@ -96,8 +105,7 @@ impl Interpreter<'_> {
 
     /// The port that a word names: `7002`, `redis-7002`, `127.0.0.1:7002`.
     pub(super) fn port(&self, word: &str) -> Result<u16, CommandError> {
-        if let Some(port) =
-            word.parse().ok().filter(|port| self.drill_world.drill.script.host(*port).is_some())
+        if let Some(port) = word.parse().ok().filter(|port| self.drill_world.host(*port).is_some())
         {
             return Ok(port);
         }
@@ -106,6 +114,9 @@ impl Interpreter<'_> {
 
     /// The drill port for an address of a pasted cluster.
     pub(super) fn pasted_port(&self, address: &str) -> Option<u16> {
+        if let Some(addresses) = self.addresses {
+            return addresses.port_at(address);
+        }
         let mut nodes = self.drill_world.drill.script.plan.nodes.iter();
         let shown = nodes.find(|node| node.runs.own_name() == Some(address));
         match ServerNames::find(&self.drill_world.drill.script.names, address)[..] {
@@ -117,8 +128,8 @@ impl Interpreter<'_> {
     /// The machine of a port, if it can be reached.
     pub(super) fn machine(&self, port: u16) -> Result<HostIdx, CommandError> {
         let drill = &self.drill_world.drill;
-        let host = drill
-            .script
+        let host = self
+            .drill_world
             .host(port)
             .filter(|_| !drill.script.is_unreachable(port, self.drill_world.now()));
         host.ok_or(CommandError::Unreachable(port))
@@ -175,7 +186,9 @@ impl Interpreter<'_> {
         }
         self.drill_world.act(Action::Restart(host));
         self.drill_world.delay_full_sync(host);
-        self.drill_world.wait(BOOT_MS);
+        if !self.is_detached() {
+            self.drill_world.wait(BOOT_MS);
+        }
         Ok(self
             .messages
             .count(if self.drill_world.is_up(host) { "started" } else { "ended-at-once" }, port))

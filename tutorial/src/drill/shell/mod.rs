@@ -1,9 +1,10 @@
-//! The simulated shell of a drill, with an operator's tools.
+//! The simulated shell of drills, lessons and the Lab, with an operator's tools.
 //!
-//! `syntax` parses a line. The commands are in `cli` (`redis-cli`), `machines` (services and
+//! `syntax` parses a line. The commands are in `cli` (`redis-cli`), `bare`, `machines` (services and
 //! monitoring), `files`, `filters` and `builtins`. A line that does not reach the cluster takes no
 //! cluster time.
 
+mod bare;
 mod builtins;
 mod cli;
 mod error;
@@ -11,19 +12,25 @@ mod files;
 mod filters;
 mod machines;
 mod syntax;
+mod vocabulary;
+
+pub(super) use bare::ID_PREFIX_MIN;
+pub use bare::{Connection, expand_node_id, strip_prompt};
+pub use vocabulary::programs;
 
 use std::{
     collections::{BTreeMap, VecDeque},
     fmt,
 };
 
-use super::{DrillError, Messages, world::DrillWorld};
+use super::{AddressBook, DrillError, Messages, world::DrillWorld};
+use crate::{TypedLine, prompt::split_prompt};
 use error::CommandError;
 use syntax::{Part, Pipeline, RunIf, Stage, Word};
 
 /// Commands that one line may run, with all its loops: a few for each key of a drill.
 const COMMANDS_MAX: u32 = 5000;
-/// The limit in a lesson, where commands are stored with the reader's progress.
+/// The limit in lessons and the Lab, where commands are stored in progress and links.
 const LESSON_COMMANDS_MAX: u32 = 200;
 /// The maximum number of words in a command.
 const WORDS_MAX: usize = 100_000;
@@ -57,16 +64,38 @@ pub(super) enum TimeCost {
     Free,
 }
 
+/// Where the shell is used.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(super) enum Place {
+    /// A drill, which has no `kill` and no `redis-server`.
+    #[default]
+    Drill,
+    Lesson,
+    Lab,
+}
+
+/// The result of a line.
+#[derive(Debug, Default)]
+pub(super) struct LineOutcome {
+    pub output: String,
+    /// The shell's own error messages in the output.
+    pub errors: Vec<String>,
+    pub time_cost: TimeCost,
+    /// Whether the line would mean something else without the prompt at its beginning.
+    pub needs_prompt: bool,
+}
+
 /// The state that persists between lines.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Shell {
     prompt: Prompt,
     variables: BTreeMap<String, String>,
-    /// Whether the shell belongs to a lesson, where `kill` and `redis-server` are available.
-    is_lesson: bool,
+    place: Place,
+    pub connection: Option<Connection>,
 }
 
 /// Executes one line.
+#[expect(clippy::struct_excessive_bools, reason = "they are independent facts about the line")]
 struct Interpreter<'a> {
     shell: &'a mut Shell,
     drill_world: &'a mut DrillWorld,
@@ -79,6 +108,13 @@ struct Interpreter<'a> {
     commands: u32,
     /// The remaining input of the current loop, for `read`.
     unread: VecDeque<String>,
+    errors: Vec<String>,
+    addresses: Option<&'a dyn AddressBook>,
+    /// Whether the line began with a prompt such as `7000>`.
+    has_prompt: bool,
+    needs_prompt: bool,
+    /// Whether the line is one command, without a pipe or a loop.
+    is_single_command: bool,
 }
 
 /// A command's standard input, and whether its output goes to the terminal.
@@ -106,10 +142,10 @@ impl Shell {
         self.prompt
     }
 
-    /// Switches to lesson mode, and matches the prompt to whether the cluster manager is waiting
+    /// Sets the place, and matches the prompt to whether the cluster manager is waiting
     /// for an answer.
-    pub(super) fn enter_lesson(&mut self, awaits_answer: bool) {
-        self.is_lesson = true;
+    pub(super) fn enter(&mut self, place: Place, awaits_answer: bool) {
+        self.place = place;
         if awaits_answer || self.prompt == Prompt::Answer {
             self.prompt = if awaits_answer { Prompt::Answer } else { Prompt::Shell };
         }
@@ -120,7 +156,19 @@ impl Shell {
         &mut self,
         text: &str,
         drill_world: &mut DrillWorld,
-    ) -> (String, TimeCost) {
+        addresses: Option<&dyn AddressBook>,
+    ) -> LineOutcome {
+        let prompted = split_prompt(text);
+        let is_in_cli = matches!(self.prompt, Prompt::Cli { .. });
+        let needs_prompt =
+            is_in_cli || prompted.is_some_and(|(_, rest)| split_prompt(rest).is_some());
+        if let Some((port, _)) = prompted {
+            let follows = self.connection.is_some_and(|it| it.follows);
+            self.connection = Some(Connection { port, follows });
+            if is_in_cli {
+                self.prompt = Prompt::Shell;
+            }
+        }
         let (messages, prompt) = (drill_world.drill.messages, self.prompt);
         let mut line = Interpreter {
             shell: self,
@@ -131,22 +179,34 @@ impl Shell {
             time_cost: TimeCost::Free,
             commands: 0,
             unread: VecDeque::new(),
+            errors: Vec::new(),
+            addresses,
+            has_prompt: prompted.is_some(),
+            needs_prompt,
+            is_single_command: false,
         };
-        let text = syntax::normalize(text);
+        let text = prompted.map_or(text, |(_, rest)| rest);
         let printed = match prompt {
-            Prompt::Shell => match syntax::parse(&text) {
-                Ok(script) => Ok(line.run_script(&script, true)),
-                Err(error) => Err(CommandError::Syntax(error)),
-            },
-            Prompt::Cli { port, follows } => line.run_cli_line(&text, port, follows),
-            Prompt::Answer => line.answer(&text),
+            Prompt::Shell => line.run_line(text),
+            Prompt::Cli { port, follows } => {
+                line.run_cli_line(&syntax::normalize(text), port, follows)
+            }
+            Prompt::Answer => line.answer(&syntax::normalize(text)),
         };
-        line.terminal += &printed.unwrap_or_else(|error| error.message(&line.drill_world.drill));
+        match printed {
+            Ok(text) => line.terminal += &text,
+            Err(error) => line.report(&error),
+        }
         let lines: Vec<&str> = line.terminal.trim_end().lines().collect();
         let hidden = lines.len().saturating_sub(LINES_MAX);
         let note =
             if hidden > 0 { messages.count("earlier-lines", hidden) + "\n" } else { String::new() };
-        (note + &lines[hidden..].join("\n"), line.time_cost)
+        LineOutcome {
+            output: note + &lines[hidden..].join("\n"),
+            errors: line.errors,
+            time_cost: line.time_cost,
+            needs_prompt: line.needs_prompt,
+        }
     }
 }
 
@@ -173,8 +233,24 @@ impl Interpreter<'_> {
         output
     }
 
+    fn report(&mut self, error: &CommandError) {
+        let message = error.message(&self.drill_world.drill);
+        self.terminal += &format!("{message}\n");
+        self.errors.extend(message.lines().last().map(Into::into));
+        self.errors.dedup();
+    }
+
+    const fn is_drill(&self) -> bool {
+        matches!(self.shell.place, Place::Drill)
+    }
+
+    /// Whether the command is left running when the line ends.
+    fn is_detached(&self) -> bool {
+        self.shell.place == Place::Lab && self.is_single_command
+    }
+
     const fn commands_max(&self) -> u32 {
-        if self.shell.is_lesson { LESSON_COMMANDS_MAX } else { COMMANDS_MAX }
+        if self.is_drill() { COMMANDS_MAX } else { LESSON_COMMANDS_MAX }
     }
 
     /// Whether to skip the rest of the line: an interactive program has started, or the command
@@ -189,7 +265,10 @@ impl Interpreter<'_> {
         if self.commands > self.commands_max() {
             return Err(CommandError::TooManyCommands { limit: self.commands_max() });
         }
-        if self.drill_world.remaining_ms() == 0 {
+        let elapsed_ms = self.drill_world.now().ms_since(self.drill_world.drill.script.alert_at);
+        if self.drill_world.remaining_ms() == 0
+            || !self.is_drill() && elapsed_ms > TypedLine::MAX_DURATION_MS
+        {
             self.commands = u32::MAX / 2;
             return Err(DrillError::SessionOver(self.messages).into());
         }
@@ -203,7 +282,7 @@ impl Interpreter<'_> {
                 Pipes { input: text.as_deref(), is_terminal: is_terminal && n + 1 == stages.len() };
             text = Some(self.run_stage(stage, pipes).unwrap_or_else(|error| {
                 self.succeeded = false;
-                self.terminal += &format!("{}\n", error.message(&self.drill_world.drill));
+                self.report(&error);
                 String::new()
             }));
             // Skip the filters after an interactive program, because they would hide its question.
@@ -267,7 +346,12 @@ impl Interpreter<'_> {
                     Part::Variable(name) => {
                         self.shell.variables.get(name).cloned().unwrap_or_default()
                     }
-                    Part::Output(script) => self.run_script(script, false).trim_end().to_owned(),
+                    Part::Output(script) => {
+                        let was_single = std::mem::take(&mut self.is_single_command);
+                        let output = self.run_script(script, false);
+                        self.is_single_command = was_single;
+                        output.trim_end().to_owned()
+                    }
                 };
                 if text.len() + expansion.len() <= TEXT_MAX {
                     text += &expansion;
@@ -290,6 +374,18 @@ impl Interpreter<'_> {
         all
     }
 
+    fn help(&mut self) -> String {
+        let place = self.shell.place;
+        let ids: &[&str] = match place {
+            Place::Drill if self.connection().is_none() => &["help"],
+            Place::Drill => &["help-prompt", "help"],
+            Place::Lesson => &["help-prompt", "practice-help", "practice-clock"],
+            Place::Lab => &["help-prompt", "practice-help"],
+        };
+        let port = self.drill_world.drill.script.ports()[0];
+        ids.iter().map(|id| self.messages.count(id, port) + "\n").collect()
+    }
+
     fn command(&mut self, args: &[&str], pipes: Pipes<'_>) -> CommandResult {
         self.count_command()?;
         // Accept the idiom `IFS= read -r key`, which behaves like `read` here.
@@ -299,16 +395,20 @@ impl Interpreter<'_> {
             self.shell.variables.insert(name.into(), value.into());
             return Ok(String::new());
         }
+        if self.is_for_server(args, pipes.input) {
+            return self.send_bare(args, pipes);
+        }
         // Phone keyboards capitalise the first letter.
         let name = name.to_ascii_lowercase();
+        if let Some(result) = self.prompt_command(&name, rest) {
+            return Ok(result? + "\n");
+        }
         let printed = match name.as_str() {
-            "help" | "man" | "?" if self.shell.is_lesson => {
-                Ok(self.messages.count("practice-help", self.drill_world.drill.script.ports()[0]))
-            }
-            "kill" | "redis-server" | "valkey-server" if self.shell.is_lesson => {
+            "help" | "man" | "?" => Ok(self.help()),
+            "kill" | "redis-server" | "valkey-server" | "keydb-server" if !self.is_drill() => {
                 self.process(&name, rest)
             }
-            "help" | "man" | "?" => Ok(self.messages.text("help")),
+            "--cluster" if self.connection().is_some() => self.cli(args, pipes),
             "clear" | "true" | ":" => Ok(String::new()),
             // These decide themselves whether their text ends with a new line.
             "sudo" | "export" | "time" => return self.command(rest, pipes),

@@ -1,4 +1,4 @@
-//! Applies a typed line to a lesson, by repeating the actions that it caused in a replay (`drill::Practice`).
+//! Applies a typed line to a lesson, by repeating the actions that it caused in a replay (`drill::LessonShell`).
 
 use serde::{Deserialize, Serialize};
 use slotscope_core::{
@@ -7,7 +7,10 @@ use slotscope_core::{
 };
 
 use super::{Player, PlayerError, StopContent, run::PRESS_GAP_MS};
-use crate::Lang;
+use crate::{
+    Lang,
+    prompt::{is_server_command, split_prompt},
+};
 
 /// The animation of a line that takes simulated time. It is short, so the reader can keep typing.
 const ANIMATION_MS: u64 = 800;
@@ -44,6 +47,17 @@ pub struct TypedLine {
 impl TypedLine {
     /// The longest that a line may take, because it is replayed whenever its lesson opens.
     pub const MAX_DURATION_MS: u64 = 180_000;
+
+    /// The line without its prompt, as a real shell would take it.
+    fn shell_line(&self) -> String {
+        match split_prompt(&self.line) {
+            Some((port, rest)) if rest.split(' ').next().is_some_and(is_server_command) => {
+                format!("redis-cli -p {port} {rest}")
+            }
+            Some((_, rest)) => rest.into(),
+            None => self.line.clone(),
+        }
+    }
 }
 
 impl Player {
@@ -90,7 +104,7 @@ impl Player {
         (stop.run, stop.at, stop.is_reached) = (stop.screen_run, world.now(), true);
         stop.animation_ms = if typed_line.duration_us == 0 { 0 } else { ANIMATION_MS };
         stop.client_history.clear();
-        stop.shell_lines = vec![typed_line.line.clone()];
+        stop.shell_lines = vec![typed_line.shell_line()];
         self.push_stop(stop);
         Ok(())
     }
