@@ -81,12 +81,14 @@ fn a_trap_is_played_by_keyboard_alone_priced_sent_and_tried_again() {
 
         press(&page, &format!("redis-cli -p 7005{ENTER}")).await;
         await_entries(&page, 1).await;
-        assert_eq!(page.text(&id("drill-prompt")).await.unwrap(), "127.0.0.1:7005>");
+        assert_eq!(page.text(&id("terminal-prompt")).await.unwrap(), "7005>");
         press(&page, &format!("half a line{CONTROL}c")).await;
+        press(&page, &format!("exit{ENTER}")).await;
         await_entries(&page, 2).await;
         press(&page, &format!("{UP}{UP} CLUSTER FAILOVER FORCE{ENTER}start 7002{ENTER}")).await;
         await_entries(&page, 4).await;
-        assert!(page.text(&id("drill-log")).await.unwrap().contains(&format!("$ {FORCE}\nOK")));
+        let log = page.text(&id("drill-log")).await.unwrap();
+        assert!(log.contains(&format!("$ {FORCE}\n")) && log.contains("\nOK"), "{log}");
         inspect(&page, "the terminal", &mut found).await;
 
         tab_to(&page, "drill-done").await;
@@ -143,11 +145,11 @@ fn a_drill_is_tapped_together_on_a_phone_in_chinese() {
         page.run(&audit, vec![]).await;
         await_face(&page, "incident").await;
         assert!(page.text(&id("drill-alert")).await.unwrap().chars().any(is_han));
-        let word = |word| with("drill-tap", &[("data-word", word)]);
-        for key in [word("start"), word("7003"), id("drill-rub"), word("7002")] {
+        let word = |word| with("terminal-word", &[("data-word", word)]);
+        for key in [word("start"), word("7003"), id("terminal-delete-word"), word("7002")] {
             page.click(&key).await;
         }
-        page.click(&id("drill-send")).await;
+        page.click(&id("terminal-send")).await;
         await_entries(&page, 1).await;
         page.click(&id("drill-hint")).await;
         await_entries(&page, 2).await;
@@ -165,7 +167,7 @@ fn a_drill_is_tapped_together_on_a_phone_in_chinese() {
         let at_rest =
             with("drill", &[("data-left", "0"), ("data-busy", "false")]) + ":not(.behind *)";
         page.wait_for_within(&at_rest, PATIENCE).await;
-        assert_eq!(page.text(&id("drill-verdict")).await.unwrap(), "一夜安稳");
+        assert_eq!(page.text(&id("drill-verdict")).await.unwrap(), "已解决");
         inspect(&page, "the debrief", &mut found).await;
         assert!(found.is_empty(), "{}", found.join("\n"));
     });

@@ -2,8 +2,8 @@
 
 ## The list of drills
 
-page-shelf = You are on call. Find the cause, repair it, and see what your repair was worth.
-page-shelf-how = You get an alert and a terminal, but no picture of the cluster. The clock stands still while you think.
+page-shelf = You are on call. Find the cause, repair it, and see how well your repair worked.
+page-shelf-how = You get an alert and a terminal, but no picture of the cluster. The clock is paused while you think.
 page-level-1 = Easy
 page-level-2 = Medium
 page-level-3 = Hard
@@ -13,19 +13,19 @@ page-after = after lessons { $lessons }
 page-after-one = after lesson { $lessons }
 page-go-on = Continue drill { $n }
 page-month = Drill of the month, { $month }
-page-month-same = Everyone gets the same one.
+page-month-same = Everyone gets the same drill.
 
 ## The form for a pasted outage
 
 page-own = Your own last outage
-page-own-short = Paste your cluster's nodes and say what died. It becomes a drill.
+page-own-short = Paste your cluster's nodes and select the servers that failed. It becomes a drill.
 page-own-how = Paste what `redis-cli CLUSTER NODES` printed before the outage. The text is read in this browser and is not uploaded.
 page-own-field = The output of CLUSTER NODES
-page-own-died = Which servers died?
+page-own-died = Which servers failed?
 page-master = master
 page-replica-of = replica of { $n }
 page-was-down = already down
-page-own-for-good = They are gone for good and cannot be started again
+page-own-for-good = They are permanently lost and cannot be started again
 page-own-link = The address of this drill, and every link to it, contains the text that you pasted, with your servers' addresses.
 page-own-begin = Start the drill
 
@@ -33,22 +33,14 @@ page-own-begin = Start the drill
 
 page-link-later = This link was made by a later version of Slotscope. Open it there, or choose a drill below.
 page-link-damaged = This link cannot be read. Perhaps it was cut off when it was copied. Choose a drill below.
-page-link-partial = The end of this link is missing. Steps that could be read: { $n }. You can go on from here.
+page-link-partial = The end of this link is missing. Steps that could be read: { $n }. You can continue from here.
 
 ## The incident
 
 page-busy = Working…
 page-alert = Alert
 page-servers = Servers
-page-welcome = This terminal reaches every server. Try `app`, `log` or `redis-cli -p { $port } CLUSTER NODES`. Type `help` for the rest; that takes no time.
-page-output = Terminal output
-page-line = Command
-page-send = Run
-page-taps = Words for the command
-page-key-interrupt = Interrupt (^C)
-page-key-rub = Delete the last word
-page-key-earlier = Previous command
-page-clock-stands = The clock is stopped. A line takes { $n } s.
+page-clock-stands = The clock is paused. A command takes { $n } s.
 page-colleague = Your colleague
 page-seconds = { $n } s
 page-wait-10 = Let 10 s pass
@@ -59,11 +51,11 @@ page-ask = Ask a colleague
 page-ask-short = Ask
 page-stage = See the cluster
 page-stage-short = See
-page-back = Back to the terminal
+page-back = Hide the cluster
 page-back-short = Back
 page-done = It is repaired
-page-then-watched = After that, the cluster is watched for a while.
-page-then-again = After that, the cluster is watched and then hit again.
+page-then-watched = The cluster is then monitored for a while.
+page-then-again = Your repair is then tested with a second fault.
 page-application = Application
 page-failing = writes are failing
 page-no-errors = no errors since the alert
@@ -75,7 +67,7 @@ page-errors =
 
 ## The debrief
 
-page-prices-left = Replaying your run without each line: { $n } to go…
+page-prices-left = Replaying your run without each command: { $n } to go…
 page-no-changes = Nothing that you typed changed the cluster.
 page-from-here = Retry from here
 page-before-line = Go back to just before: { $line }
@@ -95,11 +87,11 @@ page-picture = Show the cluster
 page-play = Play
 page-pause = Pause
 page-time = Time in the picture of the cluster
-page-turn-line = this line lost them
+page-turn-line = this command lost the writes
 page-turn = first write that was lost
-page-key-look = a look
+page-key-look = read-only command
 page-key-change = a change
 page-key-failed = failed writes
-page-key-lost = lost writes, at the time of their OK
+page-key-lost = lost writes, when acknowledged
 page-key-before = before the alert, not counted
 page-key-ring = where to look for the cause

@@ -3,7 +3,7 @@
 ## The list of drills
 
 page-shelf = 今晚你值班：找出原因，动手修好，再看修得怎么样。
-page-shelf-how = 你只有一条告警和一个终端，看不到集群的画面。思考的时候，时钟不走。
+page-shelf-how = 你只有一条告警和一个终端，看不到集群的画面。思考的时候，时钟暂停。
 page-level-1 = 入门
 page-level-2 = 中等
 page-level-3 = 较难
@@ -13,7 +13,7 @@ page-after = 先学第 { $lessons } 课
 page-after-one = 先学第 { $lessons } 课
 page-go-on = 继续演练 { $n }
 page-month = 本月演练（{ $month }）
-page-month-same = 所有人拿到的都一样。
+page-month-same = 所有人题目相同。
 
 ## The form for a pasted outage
 
@@ -40,15 +40,7 @@ page-link-partial = 这个链接缺了结尾，读出了 { $n } 步。你可以�
 page-busy = 正在计算……
 page-alert = 告警
 page-servers = 服务器
-page-welcome = 这个终端能操作每一台服务器。可以先试 `app`、`log` 或 `redis-cli -p { $port } CLUSTER NODES`。输入 `help` 查看其他命令，不占时间。
-page-output = 终端输出
-page-line = 命令
-page-send = 执行
-page-taps = 点选命令里的词
-page-key-interrupt = 中断（^C）
-page-key-rub = 删掉最后一个词
-page-key-earlier = 上一条命令
-page-clock-stands = 时钟停着。每一行命令用 { $n } 秒。
+page-clock-stands = 时钟已暂停。每条命令占用 { $n } 秒。
 page-colleague = 同事
 page-seconds = { $n } 秒
 page-wait-10 = 等 10 秒
@@ -59,22 +51,22 @@ page-ask = 问同事
 page-ask-short = 问同事
 page-stage = 看集群画面
 page-stage-short = 画面
-page-back = 回到终端
+page-back = 收起集群画面
 page-back-short = 返回
 page-done = 修好了
 page-then-watched = 之后会观察集群一段时间。
 page-then-again = 之后会观察集群一段时间，再注入一次故障。
 page-application = 应用
-page-failing = 有写入在失败
+page-failing = 出现写入失败
 page-no-errors = 告警以来没有错误
 page-errors = 告警以来 { $n } 次错误
 
 ## The debrief
 
-page-prices-left = 正在逐行去掉命令重放：还剩 { $n } 行……
-page-no-changes = 你没有敲过改动集群的命令。
+page-prices-left = 正在逐条去掉命令并重放：还剩 { $n } 条……
+page-no-changes = 你没有执行过改动集群的命令。
 page-from-here = 从这里重来
-page-before-line = 回到这一行之前：{ $line }
+page-before-line = 回到这条命令之前：{ $line }
 page-see = 看事情的经过
 page-see-lost = 看写入怎么丢的
 page-try-again = 再试一次
@@ -91,11 +83,11 @@ page-picture = 看集群画面
 page-play = 播放
 page-pause = 暂停
 page-time = 集群画面的时间
-page-turn-line = 这一行让写入丢了
+page-turn-line = 这条命令导致写入丢失
 page-turn = 第一次丢失的写入
 page-key-look = 查看
 page-key-change = 改动
 page-key-failed = 失败的写入
 page-key-lost = 丢失的写入（标在收到 OK 的时刻）
 page-key-before = 告警之前，不计入
-page-key-ring = 原因要到这里找
+page-key-ring = 故障原因所在的节点

@@ -9,7 +9,10 @@ pub use outage_form::{OutageForm, OutageMsg};
 use std::{collections::VecDeque, ops::Range};
 
 use slotscope_core::time::Instant;
-use slotscope_tutorial::{Highlight, Layer, drill::Scene};
+use slotscope_tutorial::{
+    Highlight, Layer,
+    drill::{Entry, Scene},
+};
 
 use super::{Cmd, LessonState, Notice, Page, Route, Speed};
 use crate::{
@@ -19,8 +22,9 @@ use crate::{
     worker::{
         WorkerError,
         drill::{
-            Action, Command, DrillAddress, DrillUpdate, Environment, PlayDrill, report::RunReport,
-            screen::Screen,
+            Action, Command, DrillAddress, DrillUpdate, Environment, PlayDrill,
+            report::RunReport,
+            screen::{Incident, Screen},
         },
     },
 };
@@ -123,6 +127,21 @@ impl Drills {
             Screen::Incident(incident) => Some(&incident.report),
             Screen::Debrief(debrief) => Some(&debrief.report),
             Screen::List(_) | Screen::OutageForm => None,
+        }
+    }
+
+    /// The run in progress.
+    #[must_use]
+    pub fn incident(&self) -> Option<&Incident> {
+        if let Some(Screen::Incident(incident)) = &self.screen { Some(incident) } else { None }
+    }
+
+    /// The steps that the terminal shows.
+    pub(super) fn entries(&self) -> &[Entry] {
+        match &self.screen {
+            Some(Screen::Incident(incident)) => incident.visible_entries(),
+            Some(Screen::Debrief(debrief)) => &debrief.entries,
+            Some(Screen::List(_) | Screen::OutageForm) | None => &[],
         }
     }
 
@@ -259,7 +278,23 @@ impl Page {
             None => self.playback.playing = false,
         }
         self.drills.screen = Some(screen);
+        self.sync_drill_prompt(focus.is_some());
         cmds
+    }
+
+    fn sync_drill_prompt(&mut self, is_opening: bool) {
+        let Some(incident) = self.drills.incident() else { return };
+        if is_opening {
+            incident.history().iter().for_each(|line| self.console.history.push_unstored(line));
+        }
+        let Some(connection) = incident.connection else { return };
+        self.set_connection(connection);
+        // Lines that were typed ahead go to the server that the prompt has by then.
+        for action in &mut self.drills.queue {
+            if let Action::Command(Command::LineAt { port, .. }) = action {
+                *port = connection.port;
+            }
+        }
     }
 
     fn stage_drill(&mut self, address: DrillAddress, scene: Scene) {

@@ -154,7 +154,7 @@ fn a_harmful_line_is_priced_and_a_retry_starts_before_it() {
     tab.navigate("#/drills".into());
     let verdicts: Vec<Verdict> = tab.list().drills.iter().filter_map(|drill| drill.best).collect();
     assert_eq!((verdicts.len(), tab.list().drills.len()), (1, Folder::built_in().len()));
-    assert_eq!(verdicts[0].label(Messages(Lang::En)), "Quiet night");
+    assert_eq!(verdicts[0].label(Messages(Lang::En)), "Resolved");
 }
 
 #[test]
@@ -188,7 +188,7 @@ fn a_student_follows_the_teacher_in_another_language_and_stores_nothing() {
         assert_eq!(last_line(&student), last_line(&teacher));
         assert_eq!(student.recording(), teacher.recording());
     }
-    assert_eq!(student.debrief().outcome.headline, "告警还会再来");
+    assert_eq!(student.debrief().outcome.headline, "告警还会触发");
     assert_eq!(student.stored, "");
 }
 
@@ -208,9 +208,7 @@ fn a_response_after_navigating_away_is_stored_but_not_shown() {
 #[test]
 fn the_stage_costs_time_once_and_does_not_reveal_the_future() {
     let mut tab = BrowserTab::open("#/drills/08");
-    for command in
-        [Command::ShowStage, Command::ShowTerminal, Command::ShowStage, Command::Interrupt]
-    {
+    for command in [Command::ShowStage, Command::ShowTerminal, Command::ShowStage] {
         tab.command(command);
     }
     assert_eq!(tab.recording().steps, [Step::Stage]);
@@ -315,7 +313,7 @@ fn the_debrief_and_the_class_report_both_flag_a_gamble() {
     }
     tab.command(Command::Finish);
     tab.complete_debrief();
-    assert_eq!(tab.debrief().outcome.headline, "Quiet night, but it was a gamble");
+    assert_eq!(tab.debrief().outcome.headline, "Resolved (depended on luck)");
     assert!(tab.debrief().remarks.concat().contains("of 12 runs"));
     let report = WorkerState::default().run(report_run(&tab.page.route.fragment())).unwrap();
     assert_eq!(report.outcome.unwrap().headline, tab.debrief().outcome.headline);
@@ -328,7 +326,7 @@ fn a_redundant_line_is_priced_together_with_the_line_that_it_repeats() {
     tab.complete_debrief();
     let prices = tab.debrief().priced_lines.iter().flat_map(|line| &line.price);
     let joint = prices.filter(|price| {
-        price.effects.iter().any(|(text, _)| text.contains("together with the line at"))
+        price.effects.iter().any(|(text, _)| text.contains("together with the command at"))
     });
     assert_eq!(joint.count(), 2);
 }

@@ -10,7 +10,7 @@ use yew::prelude::*;
 
 use super::{
     chart::{Axis, legend},
-    parts::{heading, labelled, prose, step_label, transcript},
+    parts::{heading, labelled, prose, step_label},
 };
 use crate::{
     model::{DrillMsg, Links, Route},
@@ -28,6 +28,7 @@ const STAGE_PANEL_ID: &str = "drill-exhibit";
 pub(super) struct Props {
     pub debrief: Box<Debrief>,
     pub stage: Html,
+    pub terminal: Html,
     /// The time on the stage.
     pub now: Instant,
     pub send: Callback<DrillMsg>,
@@ -41,7 +42,6 @@ pub(super) fn DebriefView(props: &Props) -> Html {
     let transcript_state = use_state(|| false);
     let shows_transcript = *transcript_state;
     let toggle = Callback::from(move |_| transcript_state.set(!shows_transcript));
-    use_effect_with(shows_transcript, |_| platform::scroll_to_end(".drill-log"));
     html! {
         <>
             <div class="verdict">
@@ -52,7 +52,7 @@ pub(super) fn DebriefView(props: &Props) -> Html {
             </div>
             <div class="exhibit" id={STAGE_PANEL_ID}>
                 if shows_transcript {
-                    <div class="tty">{ transcript(&debrief.entries, messages) }</div>
+                    { props.terminal.clone() }
                 } else {
                     { props.stage.clone() }
                 }

@@ -8,29 +8,31 @@ use yew::prelude::*;
 
 use super::{
     chart::{Axis, legend},
-    command_line::CommandLine,
-    parts::{error_notice, heading, prose, transcript},
+    parts::{error_notice, heading, prose},
 };
-use crate::worker::drill::{Command, report::RunReport, screen::Incident};
+use crate::{
+    model::{ConsoleMsg, DrillMsg, Msg},
+    view::{ViewContext, app::Event, terminal::drill_terminal},
+    worker::drill::{Command, report::RunReport, screen::Incident},
+};
 
 /// The time axis grows in steps of this size, so that the chart does not shift with every line.
 const AXIS_STEP_MS: u64 = 60_000;
 
-pub(super) fn incident(
-    incident: &Incident,
-    stage: Option<Html>,
-    on_command: &Callback<Command>,
-    messages: Messages,
-) -> Html {
+pub(super) fn incident(cx: ViewContext<'_>, incident: &Incident, stage: Option<Html>) -> Html {
+    let messages = Messages(cx.page.settings.lang);
+    let on_command =
+        cx.link.callback(|command| Event::Page(Msg::Drill(DrillMsg::Command(command))));
     html! {
         <>
             { alert(incident, messages) }
-            <div class="desk">
-                { terminal(incident, on_command, messages) }
-                { stage.unwrap_or_default() }
+            <div class={classes!("workspace", stage.is_some().then_some("with-stage"))}>
+                { stage.unwrap_or_else(|| machines(cx, incident, messages)) }
+                { monitoring(&incident.report, messages) }
+                <div class="drill-problem">{ for incident.error.as_ref().map(error_notice) }</div>
+                { drill_terminal(cx) }
             </div>
-            { buttons(incident, on_command, messages) }
-            { monitoring(&incident.report, messages) }
+            { buttons(incident, &on_command, messages) }
             <p class="wall-clock">
                 <b data-testid="drill-clock">{ format_clock(Instant::from_millis(incident.report.now_ms)) }</b>
                 <span>{ messages.count("page-clock-stands", LINE_MS / 1000) }</span>
@@ -62,33 +64,8 @@ fn alert(incident: &Incident, messages: Messages) -> Html {
     }
 }
 
-/// While the stage is open the terminal is only hidden, so that it keeps a half-typed line.
-fn terminal(incident: &Incident, on_command: &Callback<Command>, messages: Messages) -> Html {
-    let entries = incident.visible_entries();
-    let port = incident.report.ports.first().copied().unwrap_or_default();
-    html! {
-        <div class={classes!("tty", incident.shows_stage.then_some("away"))}>
-            { machines(incident, messages) }
-            <div class="blank-space">
-                if entries.is_empty() {
-                    <p class="welcome" data-testid="drill-welcome">{ prose(&messages.format("page-welcome", &[("port", &port)])) }</p>
-                }
-            </div>
-            { transcript(entries, messages) }
-            <div>{ for incident.error.as_ref().map(error_notice) }</div>
-            <CommandLine
-                prompt={incident.prompt}
-                history={incident.history()}
-                ports={incident.report.ports.clone()}
-                suggestions={incident.suggestions.clone()}
-                {on_command}
-                {messages}
-            />
-        </div>
-    }
-}
-
-fn machines(incident: &Incident, messages: Messages) -> Html {
+fn machines(cx: ViewContext<'_>, incident: &Incident, messages: Messages) -> Html {
+    let current = cx.page.prompt_port();
     let mut ports = incident.report.ports.clone();
     ports.retain(|port| !incident.machines.iter().any(|machine| machine.ports.contains(port)));
     let others = Machine { name: messages.text("page-servers"), ports };
@@ -97,7 +74,12 @@ fn machines(incident: &Incident, messages: Messages) -> Html {
             for machine in incident.machines.iter().chain([&others]).filter(|machine| !machine.ports.is_empty()) {
                 <li>
                     <span>{ format!("{} ", machine.name) }</span>
-                    <b>{ machine.ports.iter().map(u16::to_string).collect::<Vec<_>>().join(" ") }</b>
+                    <b>
+                        for port in &machine.ports {
+                            <button type="button" data-testid="drill-server" aria-pressed={(*port == current).to_string()} onclick={cx.on(Msg::Console(ConsoleMsg::Connect(*port)))}>{ *port }</button>
+                            { " " }
+                        }
+                    </b>
                 </li>
             }
         </ul>

@@ -1,7 +1,6 @@
 //! The drill screens. Their data comes from the worker, and their labels from the messages of the drills.
 
 mod chart;
-mod command_line;
 mod debrief;
 mod incident;
 mod list;
@@ -11,7 +10,12 @@ mod parts;
 use slotscope_tutorial::drill::Messages;
 use yew::prelude::*;
 
-use super::{ViewContext, app::Event, line_input::INPUT_ID, stage};
+use super::{
+    ViewContext,
+    app::Event,
+    stage,
+    terminal::{INPUT_ID, drill_terminal},
+};
 use crate::{
     model::{DrillMsg, Msg},
     platform, t,
@@ -68,7 +72,7 @@ pub(super) fn header_title(cx: ViewContext<'_>) -> Option<String> {
 
 /// Scrolls to the newest output and moves the focus, once the worker's response has been rendered.
 pub(super) fn reveal(focus: Option<Focus>, is_narrow: bool) {
-    platform::scroll_to_end(".drill-log");
+    platform::scroll_to_end(".terminal-log");
     platform::scroll_to_end(".advices");
     if let Some(focus) = focus {
         // A phone's keyboard would cover the alert.
@@ -81,29 +85,21 @@ fn screen(cx: ViewContext<'_>, screen: &Screen, canvas: &NodeRef) -> Html {
     let drills = &cx.page.drills;
     let messages = Messages(cx.page.settings.lang);
     let send = cx.link.callback(|msg| Event::Page(Msg::Drill(msg)));
-    let stage = |is_large: bool| {
-        html! {
-            <div class={classes!("scene", is_large.then_some("full"))}>{ stage::stage(cx, canvas) }</div>
-        }
-    };
+    let stage = || html! { <div class="scene">{ stage::stage(cx, canvas) }</div> };
     let (name, content) = match screen {
         Screen::List(drills) => ("shelf", list::list(drills, cx.links, messages)),
         Screen::OutageForm => {
             ("own", html! { <OutageFormView links={cx.links.clone()} {messages} /> })
         }
         Screen::Incident(incident) => {
-            let stage = incident.shows_stage.then(|| stage(incident.is_large_cluster));
-            (
-                "incident",
-                incident::incident(incident, stage, &send.reform(DrillMsg::Command), messages),
-            )
+            ("incident", incident::incident(cx, incident, incident.shows_stage.then(stage)))
         }
         Screen::Debrief(debrief) => {
             let now = drills.seek_target().unwrap_or(cx.run.now());
-            let (key, stage) = (debrief.report.fragment.as_str(), stage(debrief.is_large_cluster));
+            let (key, stage) = (debrief.report.fragment.as_str(), stage());
             (
                 "debrief",
-                html! { <DebriefView {key} debrief={debrief.clone()} {stage} {now} {send} links={cx.links.clone()} {messages} /> },
+                html! { <DebriefView {key} debrief={debrief.clone()} {stage} terminal={drill_terminal(cx)} {now} {send} links={cx.links.clone()} {messages} /> },
             )
         }
     };

@@ -1,6 +1,6 @@
 //! Small views that several drill screens use.
 
-use slotscope_tutorial::drill::{Entry, Messages, Step, format_clock};
+use slotscope_tutorial::drill::Messages;
 use yew::prelude::*;
 
 use crate::worker::drill::DrillError;
@@ -38,35 +38,4 @@ pub(super) fn heading(text: &str, test_id: Option<&'static str>) -> Html {
 
 pub(super) fn error_notice(error: &DrillError) -> Html {
     html! { <p class="refusal" role="alert" data-testid="drill-notice">{ prose(&error.to_string()) }</p> }
-}
-
-/// Steps with their output, as the terminal shows them.
-pub(super) fn transcript(entries: &[Entry], messages: Messages) -> Html {
-    html! {
-        <div class="drill-log" data-testid="drill-log" role="log" tabindex="0" aria-label={messages.text("page-output")}>
-            for (index, entry) in entries.iter().enumerate() {
-                <div key={index} class="step" data-testid="drill-entry">
-                    <time aria-hidden="true">{ format_clock(entry.at) }</time>
-                    { entry_body(entry, messages) }
-                </div>
-            }
-        </div>
-    }
-}
-
-fn entry_body(entry: &Entry, messages: Messages) -> Html {
-    let (label, output) = (step_label(&entry.step, messages), &entry.output);
-    match entry.step {
-        Step::Line(_) => html! {
-            <>
-                <b>{ format!("{} {label}", entry.prompt) }</b>
-                if !output.is_empty() {
-                    // One element for each line, so that a wrapped line can be indented.
-                    <pre data-testid="drill-said">for line in output.lines() { <span>{ line }</span> }</pre>
-                }
-            </>
-        },
-        Step::Hint => html! { <p>{ label }<span class="heard">{ " " }{ prose(output) }</span></p> },
-        Step::Wait(_) | Step::Stage => html! { <p>{ label }</p> },
-    }
 }

@@ -5,7 +5,7 @@
 use serde::{Deserialize, Serialize};
 use slotscope_tutorial::{
     Lang,
-    drill::{DrillSession, Prompt, Recording, Scene, Source, Step},
+    drill::{DrillSession, Prompt, Recording, Scene, Source, Step, strip_prompt},
 };
 
 use super::{
@@ -20,8 +20,13 @@ use crate::worker::{Files, Job, JobResult, WorkerState};
 pub enum Command {
     /// Enter a line in the terminal.
     Line(String),
-    /// Press Ctrl-C.
-    Interrupt,
+    /// Enter a line, or `^C`, at the prompt of a server.
+    LineAt {
+        /// The server that gets bare commands.
+        port: u16,
+        /// The line.
+        line: String,
+    },
     /// Let simulated time pass.
     Wait {
         /// How long.
@@ -179,7 +184,12 @@ impl PlayDrill {
         let truncated =
             (!is_complete).then_some(DrillError::TruncatedLink(self.lang, steps_before));
         let shows_stage = is_stage_paid(session) && !view.is_stage_closed;
-        let incident = Incident::new(session, view.cleared, shows_stage, rejected.or(truncated));
+        let mut incident =
+            Incident::new(session, view.cleared, shows_stage, rejected.or(truncated));
+        let has_run_line = matches!(self.action, Action::Command(Command::LineAt { .. }))
+            && session.entries().len() > steps_before;
+        incident.connection =
+            session.connection().filter(|_| has_run_line || self.action == Action::Refresh);
         let recording = session.recording(false);
         let progress = self.progress(&recording).filter(|_| recording.steps.len() > steps_before);
         Ok(DrillUpdate {
@@ -234,7 +244,13 @@ impl ViewState {
                 None
             }
             Command::Line(line) => Some(Step::Line(line.clone())),
-            Command::Interrupt => (prompt != Prompt::Shell).then(|| Step::Line("^C".into())),
+            Command::LineAt { port, line } => {
+                let (pasted_port, line) = strip_prompt(line);
+                let pasted_port =
+                    pasted_port.filter(|port| session.drill().script.host(*port).is_some());
+                let step = Step::Line(format!("{}> {line}", pasted_port.unwrap_or(*port)));
+                self.apply(&Command::Line(line), session).map(|_| step)
+            }
             Command::Wait { ms } => Some(Step::Wait(*ms)),
             Command::Hint => (session.hints_left() > 0).then_some(Step::Hint),
             Command::ShowStage => {

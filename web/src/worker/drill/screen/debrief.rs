@@ -51,8 +51,6 @@ pub struct Debrief {
     pub replay: Range<Instant>,
     /// Whether the stage highlights the servers that caused the incident.
     pub has_culprits: bool,
-    /// Whether the stage needs its full height.
-    pub is_large_cluster: bool,
     /// The post-mortem, as Markdown.
     pub post_mortem: String,
     /// Where to go next.
@@ -119,7 +117,6 @@ impl Debrief {
             turning_point: debrief.turning_point(),
             replay: replay_range(debrief),
             has_culprits: !drill.script.culprits.is_empty(),
-            is_large_cluster: super::is_large_cluster(drill),
             post_mortem: debrief.post_mortem(Some(&format!("{base_url}{}", report.fragment))),
             links: Links::new(debrief),
             report,

@@ -1,7 +1,9 @@
 //! A run in progress.
 
 use serde::{Deserialize, Serialize};
-use slotscope_tutorial::drill::{DrillSession, Entry, Machine, Prompt, Step};
+use slotscope_tutorial::drill::{
+    Connection, DrillSession, Entry, Machine, Prompt, Step, split_prompt,
+};
 
 use crate::worker::drill::{
     DrillError,
@@ -23,6 +25,8 @@ pub struct Incident {
     pub entries: Vec<Entry>,
     /// The program that reads the next line.
     pub prompt: Prompt,
+    /// The server of the prompt, if the last command may have changed it.
+    pub connection: Option<Connection>,
     /// The named machines. A server need not be on any of them.
     pub machines: Vec<Machine>,
     /// Words from the last output that are hard to type on a phone.
@@ -31,12 +35,10 @@ pub struct Incident {
     pub hints_left: usize,
     /// Whether the repair is tested with a second fault.
     pub has_second_fault: bool,
-    /// Whether the stage is shown instead of the terminal.
+    /// Whether the stage is shown above the terminal.
     pub shows_stage: bool,
     /// Whether the stage can be opened without costing time.
     pub is_stage_paid: bool,
-    /// Whether the stage needs its full height.
-    pub is_large_cluster: bool,
     /// A problem with the last command or with the link.
     pub error: Option<DrillError>,
     /// How many entries `clear` has hidden.
@@ -64,13 +66,13 @@ impl Incident {
             report: RunReport::new(session, None),
             entries: session.entries().to_vec(),
             prompt: session.prompt(),
+            connection: None,
             machines: drill.script.machines.clone(),
             suggestions: suggestions(session),
             hints_left: session.hints_left(),
             has_second_fault: !drill.script.rules.second_fault.is_empty(),
             shows_stage,
             is_stage_paid: is_stage_paid(session),
-            is_large_cluster: super::is_large_cluster(drill),
             error,
             cleared,
         }
@@ -86,6 +88,7 @@ impl Incident {
     #[must_use]
     pub fn history(&self) -> Vec<String> {
         let lines = self.entries.iter().filter_map(|entry| typed_line(&entry.step));
+        let lines = lines.map(|line| split_prompt(line).map_or(line, |(_, rest)| rest));
         let mut lines: Vec<String> =
             lines.filter(|line| !line.is_empty()).map(Into::into).collect();
         lines.dedup();

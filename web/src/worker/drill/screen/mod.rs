@@ -10,7 +10,6 @@ pub use incident::{Incident, Suggestion};
 pub use list::{DrillList, ListedDrill, MonthlyDrill, UnfinishedRun};
 
 use serde::{Deserialize, Serialize};
-use slotscope_tutorial::drill::Drill;
 use slotscope_tutorial::drill::{Messages, Step};
 
 /// A screen under `#/drills`.
@@ -24,12 +23,6 @@ pub enum Screen {
     Incident(Box<Incident>),
     /// A finished run.
     Debrief(Box<Debrief>),
-}
-
-/// Whether the cluster is larger than three masters with a replica each, so that the stage needs its full height.
-fn is_large_cluster(drill: &Drill) -> bool {
-    let shards = drill.script.plan.nodes.iter().filter(|node| !node.slots.is_empty());
-    drill.script.ports().len() > 6 || shards.count() > 3
 }
 
 /// A line as it was typed, or a short description of another step.

@@ -1,5 +1,9 @@
 //! A world in this tab, with the history that the page keeps of it.
 
+mod annotation;
+
+pub use annotation::{Annotation, AnnotationKind};
+
 use slotscope_core::{
     config::Version,
     sim::{Action, Change, NetPlan, Plan, RunEnd, TimedAction, World},
@@ -27,6 +31,7 @@ pub struct Sim {
     reached: Instant,
     /// The scheduled actions that still happen if the user acts before them.
     pinned: Vec<TimedAction>,
+    annotations: Vec<Annotation>,
 }
 
 /// The plan of the lab: three masters with a replica each, and one application. Messages take
@@ -110,7 +115,8 @@ impl Sim {
     pub fn from_world(world: World) -> Self {
         let letters = ShardLetters::from_plan(world.plan());
         let (history, reached) = (History::default(), Instant::ZERO);
-        let mut sim = Self { world, history, letters, reached, pinned: Vec::new() };
+        let mut sim =
+            Self { world, history, letters, reached, pinned: Vec::new(), annotations: Vec::new() };
         sim.collect_records();
         sim
     }
@@ -245,8 +251,7 @@ impl Sim {
     }
 
     fn act_before(&mut self, action: Action, upcoming: &[TimedAction]) {
-        self.history.truncate(self.world.next_seq(), self.now());
-        self.reached = self.now();
+        self.truncate_history();
         self.world.act(action);
         self.world.expect(upcoming);
         self.collect_records();
@@ -260,8 +265,7 @@ impl Sim {
     /// Applies a counterfactual change, and rewinds to just before it.
     pub fn change(&mut self, change: &Change) {
         self.world.change(change);
-        self.history.truncate(self.world.next_seq(), self.now());
-        self.reached = self.now();
+        self.truncate_history();
     }
 
     /// Whether the run is known beyond the present.
@@ -272,8 +276,7 @@ impl Sim {
 
     /// Drops the known future, for an undo.
     pub fn forget_future(&mut self) {
-        self.history.truncate(self.world.next_seq(), self.now());
-        self.reached = self.now();
+        self.truncate_history();
         // The next action is the one being undone, so it is dropped even if it is pinned.
         let mut upcoming = self.scheduled();
         let next = upcoming.first().map(|entry| entry.at);
@@ -288,6 +291,37 @@ impl Sim {
         let first = journal.partition_point(|entry| entry.at < since).max(skip);
         let later = journal.get(first..).unwrap_or_default();
         later.iter().map(|entry| &entry.action).find(|action| action.is_mutating())
+    }
+
+    /// The notes of the terminal, oldest first.
+    #[must_use]
+    pub fn annotations(&self) -> &[Annotation] {
+        &self.annotations
+    }
+
+    /// Adds a note that covers the records since a time and a record number.
+    pub fn annotate_since(&mut self, (at, seq): (Instant, u64), kind: AnnotationKind) {
+        let index = self.annotations.partition_point(|note| note.at <= at);
+        self.annotations
+            .insert(index, Annotation { at, records: seq..self.world.next_seq(), kind });
+    }
+
+    /// The present time, and the number of the next record.
+    #[must_use]
+    pub fn position(&self) -> (Instant, u64) {
+        (self.now(), self.world.next_seq())
+    }
+
+    /// Names the button that causes the next actions, by the id of its message.
+    pub fn label_next_actions(&mut self, message_id: &str) {
+        self.annotate_since(self.position(), AnnotationKind::Button(message_id.into()));
+    }
+
+    fn truncate_history(&mut self) {
+        let (now, seq) = self.position();
+        self.history.truncate(seq, now);
+        self.annotations.retain(|note| note.at <= now && note.records.end <= seq);
+        self.reached = now;
     }
 
     fn collect_records(&mut self) {
