@@ -163,7 +163,7 @@ fn an_undecided_cause_points_to_an_unknown_error() {
     let unknown = "Failed to polish the snapshot";
     let report = read(log(&[("1:M", "10:00:00", unknown), ("1:M", "10:00:00", SAVE_FAILED)]));
     let why = report.answer.unwrap().why;
-    assert!(why.text.contains("not known here") && why.proof[0].line == unknown, "{why:?}");
+    assert!(why.text.contains("does not recognise") && why.proof[0].line == unknown, "{why:?}");
 }
 
 #[test]

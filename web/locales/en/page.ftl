@@ -11,7 +11,6 @@ share-all = { $n ->
     [one] Copy it with the other run
    *[other] Copy it with the { $n } other runs
   }
-why = Why
 lesson-n = Lesson { $n }
 menu = More
 start-over = Restart this lesson
@@ -48,9 +47,6 @@ notice-progress-old = Your progress in this lesson was saved by an older version
 notice-core = The simulated cluster could not start. Reload the page. ({ $error })
 notice-text-copied = The text is in the clipboard.
 notice-saved = No link was copied: this run is too long for one. It was saved as a file instead. To open it, go to “About this run” in the menu (•••).
-notice-unclear = These values cannot be used. Choose two different servers, and a number within the limits.
-notice-done = Done: { $what }.
-notice-failed = Failed or did not finish: { $what }. The Terminal tab shows the output.
 
 explain = Explain a log
 explain-title = What is wrong with my cluster?

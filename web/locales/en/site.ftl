@@ -20,7 +20,6 @@ share-picture-about = For slides and papers
 share-copy = Copy
 share-copy-picture = Copy picture
 share-more = More formats
-share-copied = ✓ Copied
 share-failed = The browser did not allow that. Copy the selected text yourself, or save the picture as SVG.
 
 ## Titles and descriptions of pages

@@ -8,7 +8,6 @@ theme-to-light = 浅色
 typed-copy = 这是本课输入过的全部命令，包括出错的。请先检查，再运行。
 share-own = 仍然复制
 share-all = 连同另外 { $n } 次运行一起复制
-why = 为什么
 lesson-n = 第 { $n } 课
 menu = 更多
 start-over = 从头开始本课
@@ -41,9 +40,6 @@ notice-progress-old = 这一课的进度是旧版本保存的，读不出来，�
 notice-core = 模拟集群没能启动，请刷新页面。原因：{ $error }
 notice-text-copied = 文本已复制到剪贴板。
 notice-saved = 没有复制链接：内容太多，链接放不下，已存成文件。要打开它，点菜单（•••）里的「关于这次运行」。
-notice-unclear = 无法使用这些值。请选择两个不同的节点，并填写范围内的数字。
-notice-done = 完成：{ $what }。
-notice-failed = { $what } 失败或没有完成。详情见「终端」。
 
 explain = 解释日志
 explain-title = 集群出了什么问题

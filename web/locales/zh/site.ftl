@@ -20,7 +20,6 @@ share-picture-about = 用于幻灯片和论文
 share-copy = 复制
 share-copy-picture = 复制图片
 share-more = 更多格式
-share-copied = ✓ 已复制
 share-failed = 浏览器不允许这项操作。请手动复制选中的文字，或把图片存为 SVG。
 
 ## Titles and descriptions of pages

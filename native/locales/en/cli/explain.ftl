@@ -17,5 +17,5 @@ explain-mixed-group = (The count includes lines of this kind with other names an
 explain-answer-page = Read more (while `slotscope lab` is running): { $url }
 explain-lesson = lesson { $n }
 explain-lessons = Related lessons (`slotscope` opens them in the browser, `slotscope sheet failover` is for the terminal):
-explain-lab-hint = To see what happens if one of them dies, run `slotscope lab` and paste the same text: Lab, Cluster, New cluster, Paste CLUSTER NODES.
+explain-lab-hint = To see what happens if one of them dies, run `slotscope lab` and paste the same text in the Lab, under Cluster, “Copy your own cluster”.
 repairs-unknown-id = there is no repair procedure { $id }: choose one of { $known }

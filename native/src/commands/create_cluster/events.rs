@@ -141,7 +141,7 @@ mod tests {
         );
         assert_eq!(poll(true, gone, new.clone()), ["6 slots moved from 7000 to 7003"]);
         let messages = poll(true, sample(7000, Runs, Err(7003)), new.clone());
-        assert_eq!(messages[0], "7000 runs");
+        assert_eq!(messages[0], "7000 running");
         assert!(messages[1].contains("(was: master): 7003 has the higher config"), "{messages:?}");
         assert!(poll(true, sample(7000, Runs, Err(7003)), new).is_empty());
     }
