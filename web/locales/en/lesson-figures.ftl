@@ -4,5 +4,30 @@ ruler = Hash slots 0 to 16383 and their owners
 uncovered = no owner
 segment-title = Slots { $from } to { $to }: { $port }
 slot = slot { $n }
-n-of = { $n } of { $of }
-believes = { $port } believes
+believes = View of { $port }
+
+formula-key = key
+formula-checksum = checksum
+formula-slot = slot
+formula-look-up = look up the owner
+formula-owner = master
+
+lens-on = On { $port }
+lens-empty = no keys
+lens-keys =
+    { $n ->
+        [one] 1 key
+       *[other] { $n } keys
+    }
+lens-copies = { $n } copied
+lens-recreated = { $n } new, none moved
+lens-deleted =
+    { $n ->
+        [one] 1 key deleted
+       *[other] { $n } keys deleted
+    }
+
+countdown-title = PINGs to { $port }
+countdown-timeout = node timeout: { $seconds } s
+countdown-answered = OK
+countdown-left = { $seconds } s

@@ -9,6 +9,7 @@ use yew::prelude::*;
 use super::{
     super::{app::Event, shard_letter},
     ViewContext,
+    text::Style,
 };
 use crate::{
     model::{Msg, Route},
@@ -132,24 +133,22 @@ fn slot_range(cx: ViewContext<'_>, segment: &Segment, place: (f64, f64, f64, f64
     let closed = shows_refusal
         && owner.and_then(|owner| cx.run.scene.node(owner)).is_some_and(|n| n.refuses_clients);
     let shard = shard_letter(segment.shard);
-    let middle = left + band_width / 2.0;
     let text = y + height / 2.0;
-    let label = match owner {
-        // Slot numbers matter when the lesson maps keys to slots.
-        Some(_)
-            if !page.staging.sparse && band_width > 220.0 && page.staging.shows(&Layer::Needle) =>
-        {
-            format!("{shard}\u{2002}{port}\u{2002}\u{2002}{from}–{to}")
-        }
-        // Next to the epoch badge there is only room for the port.
-        Some(_) if (74.0..110.0).contains(&band_width) && page.staging.shows(&Layer::Flags) => {
-            port.clone()
-        }
-        Some(_) if band_width > 74.0 => format!("{shard}\u{2002}{port}"),
-        Some(_) if band_width > 16.0 => shard.clone(),
-        None if band_width > 90.0 => t!(w, "uncovered"),
-        Some(_) | None => String::new(),
+    let font_size = cx.run.scene.frame.font_size;
+    let shows_epoch = owner.is_some() && page.staging.shows(&Layer::Flags) && band_width > 74.0;
+    let mut labels = match owner {
+        Some(_) => vec![format!("{shard}\u{2002}{port}"), port.clone(), shard],
+        None => vec![t!(w, "uncovered")],
     };
+    // Slot numbers matter when the lesson maps keys to slots.
+    if owner.is_some() && !page.staging.sparse && page.staging.shows(&Layer::Needle) {
+        labels.insert(0, format!("{}\u{2002}\u{2002}{from}–{to}", labels[0]));
+    }
+    let badge_width = if shows_epoch { font_size * 1.5 + 4.0 } else { 0.0 };
+    let width_of = |label: &str| Style::Strong.width(&cx.run.scene.frame, label);
+    let fits = |label: &String| width_of(label) + badge_width + 8.0 <= band_width;
+    let label = labels.into_iter().find(fits).unwrap_or_default();
+    let middle = left + f64::midpoint(band_width, badge_width);
     let title = match owner {
         Some(_) => {
             t!(w, "segment-title", from = from.clone(), to = to.clone(), port = port.clone())
@@ -167,11 +166,8 @@ fn slot_range(cx: ViewContext<'_>, segment: &Segment, place: (f64, f64, f64, f64
         None => classes!("piece", "unowned-slots"),
     };
     // Interrupt the texture line for the label.
-    let gap = f64::from(u32::try_from(label.chars().count()).unwrap_or(0))
-        * cx.run.scene.frame.font_size
-        * 0.24
-        + 10.0;
-    let texture = (band_width > 120.0 && owner.is_some()).then(|| {
+    let gap = width_of(&label) / 2.0 + 10.0;
+    let texture = (band_width > 2.0 * gap + badge_width + 40.0 && owner.is_some()).then(|| {
         let line = y + height / 2.0;
         format!(
             "M{:.1} {line}H{:.1}M{:.1} {line}H{:.1}",
@@ -181,7 +177,6 @@ fn slot_range(cx: ViewContext<'_>, segment: &Segment, place: (f64, f64, f64, f64
             left + band_width - 8.0
         )
     });
-    let shows_epoch = owner.is_some() && page.staging.shows(&Layer::Flags) && band_width > 74.0;
     let onclick = owner.map(|owner| {
         cx.link.callback(move |e: MouseEvent| {
             e.stop_propagation();
@@ -215,8 +210,19 @@ fn is_typing_key(cx: ViewContext<'_>) -> bool {
     matches!(cx.page.route, Route::Lab { .. }) && cx.page.console.key_location().is_some()
 }
 
-/// Marks the slots of the typed keys.
-fn key_markers(cx: ViewContext<'_>) -> Html {
+/// The contents of the text fields of the lesson's screen.
+fn field_values(cx: ViewContext<'_>) -> Vec<String> {
+    let lesson = &cx.page.lesson;
+    let buttons = lesson.screen().into_iter().flat_map(|screen| &screen.buttons);
+    let values = buttons.enumerate().flat_map(|(index, button)| {
+        let fields = button.inputs.iter().enumerate().filter(|(_, input)| !input.is_picker);
+        fields.filter_map(move |(n, input)| lesson.fields.get(&(index, n)).or(input.values.first()))
+    });
+    values.map(|value| value.trim().to_owned()).filter(|value| !value.is_empty()).collect()
+}
+
+/// The keys that the lesson names, that were just sent, or that the reader is typing.
+pub(super) fn marked_keys(cx: ViewContext<'_>) -> Vec<String> {
     let layers = cx.page.staging.layers.iter().flatten();
     let mut keys: Vec<String> = layers
         .filter_map(|layer| match layer {
@@ -234,11 +240,26 @@ fn key_markers(cx: ViewContext<'_>) -> Html {
     if let Some(typed) = cx.page.console.key_location().filter(|_| is_typing_key(cx)) {
         keys = vec![typed.key.concat()];
     }
+    if cx.page.staging.shows(&Layer::Formula) {
+        if keys.is_empty() || !cx.page.lesson.fields.is_empty() {
+            keys = field_values(cx);
+        }
+        keys.drain(..keys.len().saturating_sub(MARKERS_MAX));
+    }
+    keys
+}
+
+/// Marks the slots of the typed keys.
+fn key_markers(cx: ViewContext<'_>) -> Html {
     let (x, y, width, height) = cx.run.scene.frame.ruler;
     // Keys in the same slot share a marker, to show that they are stored together.
     let mut marks: BTreeMap<u16, Vec<String>> = BTreeMap::new();
-    for key in keys {
-        marks.entry(key_slot(key.as_bytes()).get()).or_default().push(key);
+    for key in marked_keys(cx) {
+        let names = marks.entry(key_slot(key.as_bytes()).get()).or_default();
+        // The formula already shows the names.
+        if !cx.page.staging.shows(&Layer::Formula) {
+            names.push(key);
+        }
     }
     // More markers would be unreadable.
     if marks.len() > MARKERS_MAX {
@@ -248,11 +269,12 @@ fn key_markers(cx: ViewContext<'_>) -> Html {
     let marks = order_rows(cx, choose_label_sides(cx, marks, width), width);
     let needles = (0_u32..).zip(marks).map(|(row, (is_left, slot, keys))| {
         let at = x + on_ruler(u32::from(slot), width);
-        let end = y + height + size * 1.2 + f64::from(row) * size;
+        let end = y + height + size * 1.2 + f64::from(row) * size * 1.1;
         let names = match keys.as_slice() {
             [_, .., last] if sparse => format!("…, {last}"),
             all => all.join("  "),
         };
+        let gap = (!names.is_empty()).then_some("8");
         let (text, anchor) = if is_left { (at - 8.0, "end") } else { (at + 8.0, "start") };
         let number =
             if sparse { slot.to_string() } else { t!(cx.messages, "slot", n = slot.to_string()) };
@@ -260,7 +282,7 @@ fn key_markers(cx: ViewContext<'_>) -> Html {
         let labels = html! {
             <g data-testid="needle" data-slot={slot.to_string()}>
                 <text class="code key-marker-label" x={text.to_string()} y={end.to_string()} text-anchor={anchor}>
-                    { names }<tspan class="unit" dx="8">{ number }</tspan>
+                    { names }<tspan class="unit" dx={gap}>{ number }</tspan>
                 </text>
             </g>
         };
