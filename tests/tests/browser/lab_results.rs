@@ -41,6 +41,7 @@ fn a_server_is_added_and_gets_slots_right_after_a_failover() {
         page.click(&id("form-done")).await;
         wait_for_success(&page, "move").await;
         page.wait_for(&with("segment", &[("data-from", "0"), ("data-owner", "7006")])).await;
+        assert!(page.count(&id("mark")).await < 200, "a mark for every moved slot");
     });
 }
 

@@ -143,7 +143,7 @@ pub fn command_for(action: &Action, picture: &Picture) -> Option<String> {
         }
         Action::Partition(groups) => {
             let sides: Vec<String> = groups.iter().map(|g| ports(g)).collect();
-            format!("# {}: iptables … -j DROP", sides.join(" | "))
+            format!("# block all traffic between {}", sides.join(" and "))
         }
         Action::Heal => "iptables -F; tc qdisc del dev eth0 root".into(),
         Action::Move(slot, h) => {

@@ -35,7 +35,7 @@ fn side(
         <section class="lab-twin" data-testid="side" data-version={version.name()} aria-label={versions::display_name(cx, version)}>
             { versions::version_selector(cx, id, Some(versions::nominal(version)), &choose) }
             { stage::stage(cx, canvas) }
-            <p data-testid="side-result">{ status::describe_cluster(cx) }{ " " }{ compare::client_summary(cx, &cx.run.judge(&[])) }</p>
+            <p data-testid="side-result">{ status::describe_cluster(cx) }<br />{ compare::client_summary(cx, &cx.run.judge(&[])) }</p>
             { for facts.iter().map(|fact| html! { <p class="lab-twin-fact" data-testid="side-fact">{ fact.line_for(version) }</p> }) }
         </section>
     }

@@ -300,14 +300,23 @@ fn manager_result(records: &[Record]) -> Option<Result<(), Problem>> {
     records.iter().enumerate().find_map(|(at, record)| match record.what {
         What::Ended { good: true } => Some(Ok(())),
         What::Ended { good: false } => {
-            let lines = || printed_lines(&records[..at]).filter(|line| !line.trim().is_empty());
-            let error = lines().find(|line| line.starts_with("[ERR]")).or_else(|| lines().last());
-            Some(Err(Problem::ManagerFailed(error.unwrap_or_default().into())))
+            Some(Err(Problem::ManagerFailed(error_line(&records[..at]))))
         }
         // There is one terminal, so another program ends this one.
         What::Did(Action::Interrupt | Action::Manage(_)) => Some(Err(Problem::Interrupted)),
         _ => None,
     })
+}
+
+/// The first `[ERR]` line of the manager, or else its last line with the one that introduces it.
+fn error_line(records: &[Record]) -> String {
+    let lines: Vec<&str> =
+        printed_lines(records).map(str::trim).filter(|it| !it.is_empty()).collect();
+    match (lines.iter().find(|line| line.starts_with("[ERR]")), lines.as_slice()) {
+        (None, [.., context, last]) if context.ends_with(':') => format!("{context} {last}"),
+        (Some(line), _) | (None, [.., line]) => (*line).into(),
+        (None, []) => String::new(),
+    }
 }
 
 /// `reshard` prints a line for each slot, and `rebalance` a `#`.

@@ -115,7 +115,7 @@ fn view_entries(cx: ViewContext<'_>) -> Html {
                     { t!(w, "lanes") }{ tick(has_lanes) }
                 </button>
             }
-            { entry(cx, "signs", Msg::SetOverlay(Some(Overlay::TimelineLegend))) }
+            if cx.page.has_lanes() { { entry(cx, "signs", Msg::SetOverlay(Some(Overlay::TimelineLegend))) } }
         </>
     }
 }

@@ -6,6 +6,8 @@ mod controls;
 pub(super) use branches::{BranchDifferences, branch_label, branch_selector};
 pub(super) use controls::{icon, playback_controls};
 
+use std::collections::BTreeMap;
+
 use slotscope_core::{
     sim::{Action, ClientEvent, Forecaster, What},
     time::Instant,
@@ -155,8 +157,17 @@ fn marks(
     // That the servers of a new cluster begin to serve is not worth a mark.
     let all = cx.run.sim.history().marks().iter().skip_while(|mark| mark.kind == MarkKind::Serving);
     let within = |mark: &&Mark| (from..=to).contains(&mark.at.as_millis());
-    let mut marks: Vec<(Mark, bool)> = all.filter(within).map(|mark| (*mark, false)).collect();
     let rank = |mark: &Mark| (mark.is_key_event, mark.kind.priority(), mark.seq);
+    // Moving slots leaves thousands of marks, so keep one of each kind for each place.
+    let mut best = BTreeMap::new();
+    for mark in all.filter(within) {
+        let kept = best.entry((place(mark.at) / MIN_MARK_DISTANCE, mark.kind)).or_insert(mark);
+        if rank(mark) > rank(kept) {
+            *kept = mark;
+        }
+    }
+    let mut marks: Vec<(Mark, bool)> = best.into_values().map(|mark| (*mark, false)).collect();
+    marks.sort_by_key(|(mark, _)| mark.seq);
     for at in 0..marks.len() {
         let x = place(marks[at].0.at);
         let near = |other: &(Mark, bool)| place(other.0.at).abs_diff(x) < MIN_MARK_DISTANCE;
