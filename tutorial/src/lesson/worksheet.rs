@@ -207,7 +207,7 @@ mod tests {
     #[test]
     fn a_step_row_takes_its_text_from_the_catalog() {
         let text = |lang| steps("step sentinel-stop\n", lang).remove(0).text;
-        assert_eq!([text("en"), text("tlh")], ["Stop them all."; 2]);
+        assert_eq!([text("en"), text("tlh")], ["Stop all servers and Sentinels."; 2]);
         assert_ne!(text("zh"), text("en"));
         let unknown = parse_row("step nothing", Lang::En, &mut Vec::new());
         assert_eq!(unknown, Err(WorksheetError::MissingMessage("nothing".into())));
