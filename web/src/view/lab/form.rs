@@ -87,6 +87,7 @@ fn setting_heading(cx: ViewContext<'_>, at: usize) -> Html {
     html! {
         <>
             <b>{ t!(w, name) }</b>
+            <code>{ *directive }</code>
             <p>{ t!(w, about) }</p>
             <small>
                 { t!(w, "setting-default", value = with_unit(cx, directive, default_setting(directive))) }
