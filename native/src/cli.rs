@@ -105,8 +105,8 @@ pub(crate) enum Command {
     #[command(after_help = "Examples:\n  slotscope consistency-test\n  \
         slotscope consistency-test 127.0.0.1 7003\n\n\
         A line each second: reads and writes so far, with their errors.\n\
-        `114 lost`: the cluster confirmed 114 writes and has forgotten them.\n\
-        `3 noack`: it has 3 writes that it did not confirm.\n\
+        `114 lost`: the cluster acknowledged 114 writes and then lost them.\n\
+        `3 noack`: it has 3 writes that it did not acknowledge.\n\
         As client libraries do, it repeats a command for a moment before it counts an error.")]
     ConsistencyTest(SeedNode),
     /// Explain the log of a server, line by line, in plain words.
@@ -134,8 +134,8 @@ pub(crate) enum Command {
     #[command(after_help = "Examples:\n  slotscope sim --seeds 1..1000\n  \
         slotscope sim --seed 42 --until 60s --trace\n  \
         slotscope sim --seeds 1..100 --break no-last-vote-epoch\n\n\
-        Exit status: 0 all seeds held, 2 an invariant broke, 3 a cluster did not come to rest \
-        after all was repaired, 1 anything else.")]
+        Exit status: 0 all seeds passed, 2 an invariant broke, 3 a cluster did not recover \
+        after its faults ended, 1 anything else.")]
     Sim(SimArgs),
     /// Print a shell completion script.
     #[command(after_help = generate::COMPLETIONS_EXAMPLES)]

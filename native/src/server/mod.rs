@@ -143,7 +143,7 @@ pub(crate) fn run(args: &[String]) -> ExitCode {
         return match daemon::start_background(options.piped.as_deref()) {
             Ok(()) => ExitCode::SUCCESS,
             Err(error) => {
-                print_error(&format!("*** Slotscope cannot go on in the background: {error}"));
+                print_error(&format!("*** Slotscope cannot run in the background: {error}"));
                 ExitCode::FAILURE
             }
         };

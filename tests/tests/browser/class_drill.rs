@@ -74,7 +74,7 @@ async fn play_together(page: &Page) {
     let line_button = |line: &str, button: &str| format!("[data-line='{line}'] {}", id(button));
     await_text(page, &with("notes-proposal", &[("data-count", "2")]), MARKUP).await;
     click(page, &line_button(MARKUP, "notes-strike"), "").await;
-    await_text(page, &id("notes-proposals"), "Nothing yet").await;
+    await_text(page, &id("notes-proposals"), "No proposals yet").await;
     for note in 1..5 {
         await_text(page, &id("notes-step"), &format!("Note {note} of")).await;
         click(page, &id("notes-next-note"), "").await;
@@ -90,7 +90,7 @@ async fn play_together(page: &Page) {
     await_text(page, &id("drill-said"), "7002 has started").await;
     click(page, &id("notes-drop"), "").await;
     click(page, &id("notes-vote"), "").await;
-    await_text(page, &id("class-poll"), "Which line").await;
+    await_text(page, &id("class-poll"), "Which command").await;
     await_text(page, &id("class-guessed"), "2 of 2").await;
     click(page, &id("notes-reveal"), "").await;
     let both = with("class-tally", &[("data-count", "2")]);
@@ -133,7 +133,7 @@ fn a_class_gets_through_a_drill_together_and_alone() {
         let csv = results["csv"].as_str().unwrap();
         let row = |name: &str| csv.split("\r\n").find(|row| row.contains(name)).unwrap();
         assert!(
-            row(",Ada,").contains("Quiet night") && row(",Bo,").contains("It will ring again"),
+            row(",Ada,").contains("Resolved") && row(",Bo,").contains("will fire again"),
             "{csv}"
         );
         for student in students {

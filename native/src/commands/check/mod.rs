@@ -139,7 +139,7 @@ fn print_restore_steps(files: &Files, saved: &Path) {
              All steps, with their checks: slotscope repairs repair-files"
         ));
     }
-    print_line("To go on with it:");
+    print_line("To use it:");
     let (manifest, shell) = (instance.manifest(), Shell::detect());
     let old = [
         manifest.parent().map(Path::to_owned),

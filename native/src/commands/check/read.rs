@@ -142,7 +142,7 @@ impl Reader {
             report.lost += gap as u64;
             report
                 .damage
-                .push(format!("byte {damage_at}: {what}; it goes on at byte {}", damage_at + gap));
+                .push(format!("byte {damage_at}: {what}; it resumes at byte {}", damage_at + gap));
             at = damage_at + gap;
             replay.skip_to(at as u64);
         }
@@ -188,7 +188,7 @@ mod tests {
     fn commands_after_damage_are_recovered() {
         let (reader, report) = read(&[set("a"), b"*3\r\n?garbage\r\n".to_vec(), set("b")].concat());
         assert_eq!((reader.keys(), report.commands, report.lost), (2, 2, 14));
-        assert!(report.damage[0].ends_with("it goes on at byte 41"), "{report:?}");
+        assert!(report.damage[0].ends_with("it resumes at byte 41"), "{report:?}");
         assert!(!report.is_truncated);
     }
 

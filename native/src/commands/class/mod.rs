@@ -39,7 +39,7 @@ Examples:
   slotscope class --bind 192.168.1.5      lets it join, at this address of this machine
   slotscope class --bind 127.0.0.1        only this machine, to try it
 
-Students scan the picture that is printed, or type the address and the four letters. Nothing else of
+Students scan the QR code that is printed, or type the address and the four letters. Nothing else of
 this machine can be reached, nothing leaves the room, and Ctrl-C ends it.";
 
 /// Differs from the port of `slotscope lab`, so that both can run at the same time.
@@ -62,7 +62,7 @@ pub(crate) struct ClassArgs {
     /// Port of this machine [default: 7380, or a free one if that is taken].
     #[arg(long)]
     pub port: Option<u16>,
-    /// All students come from one address, because a router stands between them and this machine.
+    /// All students come from one address, because a router is between them and this machine.
     #[arg(long)]
     pub behind_router: bool,
     /// Do not open the browser.

@@ -32,7 +32,7 @@ Examples:
   slotscope drill                         the list
   slotscope drill 01                      on six real processes, in your own shell
   slotscope drill 01 --program redis-server --port 7100
-  slotscope drill 08 --simulated          in a simulated cluster, whose clock stands while you think
+  slotscope drill 08 --simulated          in a simulated cluster, whose clock is stopped while you think
   slotscope drill month                   the drill of this month, the same for everybody
   slotscope drill ./my-drill              a folder of your own
   slotscope drill --own nodes.txt --died 7002,7005
@@ -46,7 +46,7 @@ pub(crate) struct DrillArgs {
     /// A number from the list, `month`, or a folder.
     #[arg(conflicts_with = "own")]
     name: Option<String>,
-    /// Play in a simulated cluster: no processes, and the clock stands while you think.
+    /// Play in a simulated cluster: no processes, and the clock is stopped while you think.
     #[arg(long)]
     simulated: bool,
     #[command(flatten)]
@@ -54,7 +54,7 @@ pub(crate) struct DrillArgs {
     /// Another cause behind the same alert: 1 or 2; 0 is the first one.
     #[arg(long)]
     twist: Option<String>,
-    /// Deal out the ports anew; the same number gives the same drill.
+    /// Shuffle the ports; the same number gives the same drill.
     #[arg(long)]
     seed: Option<u32>,
     /// Your own outage: a file with what CLUSTER NODES printed. It is simulated.
