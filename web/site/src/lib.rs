@@ -8,6 +8,7 @@ mod answers;
 mod cards;
 mod document;
 mod guides;
+mod highlight;
 mod lessons;
 mod live;
 mod not_found;

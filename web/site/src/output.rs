@@ -8,7 +8,7 @@ use slotscope_tutorial::{CourseEntry, Lang, Lesson, answer};
 use crate::{
     Site, StaticPage, answers,
     document::{self, Document},
-    guides, lessons, live, not_found, reference, search, sitemap,
+    guides, highlight, lessons, live, not_found, reference, search, sitemap,
 };
 
 /// What to build, and where.
@@ -39,13 +39,18 @@ pub struct Output {
 /// A source file is wrong, or a file cannot be written.
 pub fn build(options: &Options<'_>) -> Result<Output> {
     let (mut output, public_url) = (Output::default(), options.public_url);
+    let samples = highlight::samples(&options.tutorial_dir.join("samples"))?;
     for lang in Lang::ALL {
         let (answers, errors) = answer::load_each(&options.tutorial_dir.join("answers"), lang);
         for error in &errors {
             eprintln!("{error}");
         }
         ensure!(errors.is_empty() || options.is_draft, "an answer has an error");
-        let site = Site::load(options.tutorial_dir, lang, answers)?;
+        let mut site = Site::load(options.tutorial_dir, lang, answers)?;
+        let screens = site.lessons.iter_mut().flat_map(|lesson| &mut lesson.screens);
+        for code in screens.filter_map(|screen| screen.code.as_mut()) {
+            code.samples.clone_from(&samples);
+        }
         write_data(&site, options.files)?;
         let pages = pages(&site)?;
         for page in &pages {
