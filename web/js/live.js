@@ -1,5 +1,8 @@
 // Starts the WebAssembly module, and keeps the static parts around it in step with its screen and language.
 
+import "./lesson-focus.js";
+import "./tooltips.js";
+
 const html = document.documentElement, data = html.dataset;
 let shownLang = data.lang;
 
@@ -57,4 +60,5 @@ function showFailure(error) {
   document.querySelector("#missing samp")?.replaceChildren(String(error));
 }
 
-if (!data.failure && data.framed !== "refused") await start().catch(showFailure);
+// An old browser gets a warning, and may still work.
+if ((!data.failure || data.failure === "old") && data.framed !== "refused") await start().catch(showFailure);

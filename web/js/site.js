@@ -1,5 +1,7 @@
 // What every page needs: the navigation bar's switches, search and the share menu.
 
+import "./polyfills.js";
+import "./code.js";
 import "./search.js";
 import "./share.js";
 

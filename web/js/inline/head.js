@@ -14,6 +14,7 @@
 
   if (location.protocol === "file:") data.failure = "file";
   else if (typeof WebAssembly !== "object") data.failure = "wasm";
+  else if (!CSS.supports("selector(:has(a)) and (color: color-mix(in srgb, red, red))")) data.failure = "old";
 
   // A plain file server sends no frame-ancestors header, so the page refuses other sites' frames itself.
   const isEmbed = "embeddable" in data || (Boolean(data.languages) && query.get("embed") === "yes");

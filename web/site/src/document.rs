@@ -135,7 +135,7 @@ impl Document<'_> {
         let paragraph = |lang: Lang| {
             let text =
                 |id: &str| FAILURES.format(lang, id, &[("command", &"python3 -m http.server")]);
-            let reasons = ["script", "wasm", "file", "start"].map(
+            let reasons = ["script", "wasm", "old", "file", "start"].map(
                 |why| html! { <b data-why={why}>{ text(&format!("cannot-start.{why}")) }</b> },
             );
             html! { <p lang={lang.tag()}>{ text("intro") }{ " " }{ for reasons }</p> }
