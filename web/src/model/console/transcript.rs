@@ -182,8 +182,11 @@ pub(super) fn exchanges(
 pub(super) fn drill_rows(entries: &[Entry], lang: Lang) -> Vec<Row> {
     let row = |entry: &Entry| {
         let Step::Line(line) = &entry.step else {
-            let text = format!("{} {}", step_label(&entry.step, Messages(lang)), entry.output);
-            return Row::Separator(Label::Text(text.trim().replace('`', "")));
+            let mut text = step_label(&entry.step, Messages(lang));
+            if !entry.output.is_empty() {
+                text = Messages(lang).format("pair", &[("name", &text), ("what", &entry.output)]);
+            }
+            return Row::Separator(Label::Text(text.replace('`', "")));
         };
         let port = if let Prompt::Cli { port, .. } = entry.prompt { Some(port) } else { None };
         let origin = Some(Label::Text(format_clock(entry.at)));
