@@ -20,7 +20,7 @@ lens-keys =
        *[other] { $n } keys
     }
 lens-copies = { $n } copied
-lens-recreated = { $n } new, none moved
+lens-recreated = { $n } newly written
 lens-deleted =
     { $n ->
         [one] 1 key deleted

@@ -16,7 +16,7 @@ lens-on = { $port } 上
 lens-empty = 没有键
 lens-keys = { $n } 个键
 lens-copies = 已复制 { $n } 个键
-lens-recreated = 迁入 0 个，新写入 { $n } 个
+lens-recreated = 应用新写入 { $n } 个
 lens-deleted = 已删除 { $n } 个键
 
 countdown-title = 发给 { $port } 的 PING

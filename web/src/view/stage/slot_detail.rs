@@ -123,7 +123,12 @@ pub(super) fn slot_detail(cx: ViewContext<'_>, slot: u16) -> Html {
     let title = t!(cx.messages, "slot", n = number.clone());
     html! {
         <g class="lens" data-testid="lens" data-slot={number} font-size={size.font.to_string()}>
-            <path class="lens-beam" d={format!("M{point:.1} {under}L{left} {top:.1}h{}Z", size.width)} />
+            if point < left + 1.2 * size.width {
+                <path class="lens-beam" d={format!("M{point:.1} {under}L{left} {top:.1}h{}Z", size.width)} />
+            } else {
+                // A beam from further right would cross the servers.
+                <path class="lens-leader" d={format!("M{point:.1} {under}v9H{}V{top:.1}", left + size.width - size.font)} />
+            }
             <path class="key-marker" d={format!("M{point:.1} {}V{y}M{point:.1} {}V{under}", y - 5.0, y + ruler_height)} />
             <text class="figure-strong" x={(left + size.gap).to_string()} y={format!("{:.1}", top - 0.7 * size.font)}>{ title }</text>
             { for cards.iter().zip(&tops).map(|(one, top)| card(cx, one, &grid, *top)) }
