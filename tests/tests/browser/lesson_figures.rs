@@ -12,6 +12,11 @@ async fn press(page: &Page, label: &str) {
     page.run(script, vec![json!(label)]).await;
 }
 
+async fn svg_text(page: &Page, testid: &str) -> String {
+    let script = "return document.querySelector(arguments[0]).textContent";
+    page.run(script, vec![json!(id(testid))]).await.as_str().unwrap().to_owned()
+}
+
 #[test]
 fn the_formula_follows_the_key_that_is_typed() {
     let lab = Lab::start();
@@ -22,8 +27,8 @@ fn the_formula_follows_the_key_that_is_typed() {
         page.click(&id("lesson-field")).await;
         page.type_keys("{user1000}.cart").await;
         page.wait_for(&with("formula-key", &[("data-slot", "3443")])).await;
-        assert_eq!(page.text(&id("formula-hashed")).await.unwrap(), "user1000");
-        let text = page.text(&id("formula")).await.unwrap();
+        assert_eq!(svg_text(&page, "formula-hashed").await, "user1000");
+        let text = svg_text(&page, "formula").await;
         assert!(text.contains("CRC16(key) mod 16384") && text.contains("19827"), "{text}");
     });
 }
