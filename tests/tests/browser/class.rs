@@ -203,7 +203,7 @@ fn the_speaker_leads_a_lesson_from_the_notes() {
         await_text(&page, &id("notes-say"), "Keep this window").await;
         click(&page, ".speaker [data-to='#/learn/09']", "").await;
         for (screen, note) in
-            [("spares", "a server will die"), ("unnoticed", "A third of"), ("agree", "suspicion")]
+            [("spares", "a master will crash"), ("unnoticed", "A third of"), ("agree", "suspicion")]
         {
             await_screen(&page, screen, "told").await;
             await_text(&page, &id("notes-say"), note).await;
