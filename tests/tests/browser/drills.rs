@@ -78,6 +78,7 @@ fn a_trap_is_played_by_keyboard_alone_priced_sent_and_tried_again() {
         let cell = with("drill-cell", &[("data-drill", "08")]);
         page.enter(&cell, "").await;
         await_face(&page, "incident").await;
+        page.wait_for("input:focus").await;
 
         press(&page, &format!("redis-cli -p 7005{ENTER}")).await;
         await_entries(&page, 1).await;
@@ -123,6 +124,7 @@ fn a_trap_is_played_by_keyboard_alone_priced_sent_and_tried_again() {
         tab_to(&page, "drill-again").await;
         press(&page, &ENTER.to_string()).await;
         await_face(&page, "incident").await;
+        page.wait_for("input:focus").await;
         press(&page, &format!("start 7002{ENTER}")).await;
         await_entries(&page, 3).await;
         reload(&page).await;

@@ -6,7 +6,7 @@ use yew::prelude::*;
 use super::{
     ViewContext,
     app::Event,
-    drills, lesson_title, overlay,
+    lesson_title, overlay,
     share_menu::{ShareCallbacks, share_menu},
     start, timeline,
     top_bar::TopBar,
@@ -31,7 +31,8 @@ pub(super) fn shell(cx: ViewContext<'_>, canvas: &NodeRef, other: &NodeRef) -> H
         (settings.embedded && page.route.is_lesson()).then_some("embedded-lesson"),
         start::is_hero(page).then_some("is-hero"),
         page.lesson.has_pointer_moved.then_some("aimed"),
-        (!page.staging.shows(&Layer::Nodes)).then_some("flat"),
+        (!page.staging.shows(&Layer::Nodes) && !page.staging.shows(&Layer::Formula))
+            .then_some("flat"),
         page.lesson.is_interactive().then_some("busy"),
         (page.route == Route::Attach && page.attached.connection == AttachState::Lost)
             .then_some("lost"),
@@ -48,6 +49,7 @@ pub(super) fn shell(cx: ViewContext<'_>, canvas: &NodeRef, other: &NodeRef) -> H
         <div
             {class}
             {onmousemove}
+            onclick={super::lab::menu::close_on_click_outside(cx)}
             data-testid="app"
             data-live={(cfg!(target_arch = "wasm32") && page.is_loaded()).to_string()}
             data-fragment={page.route.fragment()}
@@ -75,8 +77,7 @@ pub(super) fn shell(cx: ViewContext<'_>, canvas: &NodeRef, other: &NodeRef) -> H
 /// The name of a tab in attributes.
 pub(super) const fn tab_name(tab: Tab) -> &'static str {
     match tab {
-        Tab::Why => "why",
-        Tab::Node => "node",
+        Tab::Events => "events",
         Tab::Writes => "writes",
         Tab::Matrix => "matrix",
         Tab::Log => "log",
@@ -88,11 +89,7 @@ fn header(cx: ViewContext<'_>) -> Html {
     let ViewContext { page, messages, links, .. } = cx;
     let in_lab = matches!(page.route, Route::Lab { .. });
     let controls = html! {
-        if let Some(name) = drills::header_title(cx) {
-            <a class="lesson-name" href={links.route(&Route::Drills { id: None, run: None })}>
-                <span class="lesson-number">{ t!(messages, "nav-drills") }</span>{ "\u{2002}" }<b>{ name }</b>
-            </a>
-        } else if in_lab && !page.settings.narrow {
+        if in_lab && !page.settings.narrow && cx.run.beside.as_ref().is_some_and(|it| !it.is_twin) {
             { timeline::branch_selector(cx) }
         }
     };
@@ -166,15 +163,10 @@ fn notice(cx: ViewContext<'_>) -> Html {
         Notice::ClipboardDenied(_) => ("not-copied", t!(w, "notice-not-copied")),
         Notice::Saved => ("saved", t!(w, "notice-saved")),
         Notice::RevealsAddresses(_) => ("addresses", t!(w, "notice-addresses")),
-        Notice::InvalidForm => ("unclear", t!(w, "notice-unclear")),
         Notice::LessonMissing(e) => ("lesson", t!(w, "notice-lesson-missing", error = e.as_str())),
         Notice::StorageDenied => ("not-kept", t!(w, "notice-not-kept")),
         Notice::ProgressOld => ("progress-old", t!(w, "notice-progress-old")),
         Notice::ProgressTransfer(key) => (*key, w.format(key, &[])),
-        Notice::ManagerExited { subcommand: job, succeeded: good } => {
-            let key = if *good { "notice-done" } else { "notice-failed" };
-            ("ended", w.format(key, &[("what", reason::describe_manager_command(w, job).into())]))
-        }
         Notice::Error(e) => ("core", t!(w, "notice-core", error = e.as_str())),
     };
     html! {

@@ -37,6 +37,7 @@ page-link-partial = The end of this link is missing. Steps that could be read: {
 
 ## The incident
 
+page-drill-n = Drill { $n }
 page-busy = Working…
 page-alert = Alert
 page-servers = Servers

@@ -37,6 +37,7 @@ page-link-partial = 这个链接缺了结尾，读出了 { $n } 步。你可以�
 
 ## The incident
 
+page-drill-n = 演练 { $n }
 page-busy = 正在计算……
 page-alert = 告警
 page-servers = 服务器

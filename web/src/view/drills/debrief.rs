@@ -10,7 +10,7 @@ use yew::prelude::*;
 
 use super::{
     chart::{Axis, legend},
-    parts::{heading, labelled, prose, step_label},
+    parts::{heading, labelled, prose, step_label, title},
 };
 use crate::{
     model::{DrillMsg, Links, Route},
@@ -45,7 +45,7 @@ pub(super) fn DebriefView(props: &Props) -> Html {
     html! {
         <>
             <div class="verdict">
-                <p class="small-print title">{ &debrief.report.story.title }</p>
+                { title(&debrief.report, messages) }
                 <p class="from" data-testid="drill-verdict">{ &debrief.outcome.headline }</p>
                 { heading(&debrief.reason, Some("drill-reason")) }
                 for remark in &debrief.remarks { <p class="aside" data-testid="drill-remark">{ prose(remark) }</p> }

@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 use super::{
     chart::{Axis, legend},
-    parts::{error_notice, heading, prose},
+    parts::{error_notice, heading, prose, title},
 };
 use crate::{
     model::{ConsoleMsg, DrillMsg, Msg},
@@ -47,6 +47,7 @@ fn alert(incident: &Incident, messages: Messages) -> Html {
     let hints: Vec<_> = incident.entries.iter().filter(|entry| entry.step == Step::Hint).collect();
     html! {
         <div class="alert">
+            { title(&incident.report, messages) }
             <section class="paged" tabindex="0" aria-label={messages.text("page-alert")}>
                 <p class="from">{ format!("{time}\u{2002}{}", story.from) }</p>
                 { heading(&story.alert, Some("drill-alert")) }

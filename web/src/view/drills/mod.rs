@@ -19,11 +19,11 @@ use super::{
 use crate::{
     model::{DrillMsg, Msg},
     platform, t,
-    worker::drill::{Focus, PASTED_OUTAGE_ID, screen::Screen},
+    worker::drill::{Focus, screen::Screen},
 };
 use debrief::DebriefView;
 use outage_form::OutageFormView;
-use parts::{HEADING_ID, short_number};
+use parts::HEADING_ID;
 
 /// The current drill screen.
 pub(super) fn drills(cx: ViewContext<'_>, canvas: &NodeRef) -> Html {
@@ -55,19 +55,6 @@ pub(super) fn drills(cx: ViewContext<'_>, canvas: &NodeRef) -> Html {
             }
         </div>
     }
-}
-
-/// The name of the open drill, for the page header. Its title gives the cause away, so only the debrief shows it.
-pub(super) fn header_title(cx: ViewContext<'_>) -> Option<String> {
-    let report = cx.page.drills.report()?;
-    let number = short_number(&report.drill);
-    Some(if report.drill == PASTED_OUTAGE_ID {
-        Messages(cx.page.settings.lang).text("own-title")
-    } else if report.outcome.is_some() {
-        format!("{number}\u{2002}{}", report.story.title)
-    } else {
-        number
-    })
 }
 
 /// Scrolls to the newest output and moves the focus, once the worker's response has been rendered.

@@ -3,14 +3,28 @@
 use slotscope_tutorial::drill::Messages;
 use yew::prelude::*;
 
-use crate::worker::drill::DrillError;
 pub(super) use crate::worker::drill::screen::step_label;
+use crate::worker::drill::{DrillError, PASTED_OUTAGE_ID, report::RunReport};
 
 pub(super) const HEADING_ID: &str = "drill-head";
 
 /// The number of a drill without its leading zero.
 pub(super) fn short_number(number: &str) -> String {
     number.parse::<u8>().map_or_else(|_| number.into(), |number| number.to_string())
+}
+
+/// The name of a drill. A teacher's title may give the cause away, so only the debrief shows it.
+pub(super) fn title(report: &RunReport, messages: Messages) -> Html {
+    html! {
+        <p class="drill-title">
+            if report.drill == PASTED_OUTAGE_ID {
+                { messages.text("own-title") }
+            } else {
+                { messages.count("page-drill-n", short_number(&report.drill)) }
+                if report.outcome.is_some() { { "\u{2002}" }<b>{ &report.story.title }</b> }
+            }
+        </p>
+    }
 }
 
 /// Renders a text in which backticks mark code.
