@@ -15,6 +15,7 @@ use crate::{
 
 /// Older rows are left out beyond this many lines, because a playing Lab renders ten times a second.
 const LINES_MAX: usize = 1000;
+const PROGRESS_BAR_MAX: usize = 24;
 const ID_LEN: usize = 40;
 const SHORT_ID_LEN: usize = 8;
 
@@ -85,9 +86,18 @@ fn output_lines(output: &str) -> Vec<String> {
         [first, hidden @ .., last] if hidden.len() > 3 => {
             vec![(*first).into(), format!("⋮ {}", hidden.len()), (*last).into()]
         }
-        _ => group.iter().map(|line| (*line).to_owned()).collect(),
+        _ => group.iter().copied().map(shorten_progress_bar).collect(),
     };
     lines.chunk_by(|a, b| is_move(a) && is_move(b)).flat_map(shorten).collect()
+}
+
+/// The cluster manager prints one `#` for each slot and one `.` for each key.
+fn shorten_progress_bar(line: &str) -> String {
+    let text = line.trim_end_matches(['#', '.']);
+    match line.len() - text.len() {
+        0..=PROGRESS_BAR_MAX => line.into(),
+        count => format!("{}… ({count})", &line[..text.len() + PROGRESS_BAR_MAX]),
+    }
 }
 
 fn output_line(cx: ViewContext<'_>, line: &str, exchange: &Exchange) -> Html {
