@@ -7,7 +7,10 @@ use std::time::Instant;
 
 use anyhow::{Context as _, Result, bail};
 
-use crate::{build, conda, cross, embed, install, javascript, nextest, packages, run, wasm_std};
+use crate::{
+    browsers, build, conda, cross, embed, install, javascript, nextest, packages, run, samples,
+    wasm_std,
+};
 
 /// Which stages to run.
 #[derive(Clone, Debug, Default)]
@@ -120,6 +123,21 @@ const STAGES: &[Stage] = &[
         name: "audit",
         description: "only when named: the accessibility audit of every page of the site",
         run: Run::OnRequest(audit),
+    },
+    Stage {
+        name: "firefox",
+        description: "only when named: lessons, Lab and a drill by keyboard, in Firefox",
+        run: Run::OnRequest(browsers::firefox),
+    },
+    Stage {
+        name: "webkit",
+        description: "only when named: the same in WebKit",
+        run: Run::OnRequest(browsers::webkit),
+    },
+    Stage {
+        name: "samples",
+        description: "only when named: all client programs of the course, with Java, Go and .NET",
+        run: Run::OnRequest(|| program().and_then(|()| samples::check())),
     },
     Stage {
         name: "wine",

@@ -2,6 +2,7 @@
 //! others in `cargo lab-help`.
 
 mod bench;
+mod browsers;
 mod build;
 mod checks;
 mod conda;
@@ -17,6 +18,7 @@ mod nextest;
 mod packages;
 mod release;
 mod run;
+mod samples;
 mod site;
 #[path = "../../native/build/source.rs"]
 mod source;

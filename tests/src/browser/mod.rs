@@ -1,38 +1,35 @@
-//! Drives Chromium through chromedriver, and always closes it.
+//! Drives a browser through WebDriver, and always closes it.
 //!
 //! Tests find elements by `data-testid` and read `data-*` attributes (`web/TESTIDS.md`), never
 //! classes or text.
+
+mod driver;
 
 use std::{
     fs,
     future::Future,
     path::{Path, PathBuf},
-    process::Command,
     time::{Duration, Instant},
 };
 
 use fantoccini::{
     Client, ClientBuilder, Locator,
+    actions::{InputSource as _, KeyAction, KeyActions},
     elements::Element,
     error::CmdError,
+    key::Key,
     wd::{TimeoutConfiguration, WebDriverCompatibleCommand},
 };
 use hyper_util::client::legacy::connect::HttpConnector;
-use serde_json::{Map, Value, json};
+use serde_json::{Value, json};
 use tempfile::TempDir;
 use url::Url;
 
-use crate::{
-    paths,
-    process::{Process, wait_for},
-};
+use self::driver::{Driver, Engine};
+use crate::paths;
 
 /// How long a page may take for anything.
 pub const TIMEOUT: Duration = Duration::from_secs(30);
-
-/// Debian's headless shell, which starts faster than the full browser. It is used where it is
-/// installed.
-const HEADLESS_SHELL: &str = "/usr/lib/chromium/chromium-headless-shell";
 
 /// One tab.
 #[derive(Clone, Debug)]
@@ -63,7 +60,7 @@ pub fn drive<T: 'static, F: Future<Output = T> + 'static>(
     window: &Window,
     body: impl FnOnce(Page) -> F,
 ) -> T {
-    drive_in(Some(Path::new(HEADLESS_SHELL)).filter(|shell| shell.exists()), name, *window, body)
+    drive_in(false, name, *window, body)
 }
 
 /// As [`drive`], in a browser that can save files.
@@ -72,21 +69,21 @@ pub fn drive_with_downloads<T: 'static, F: Future<Output = T> + 'static>(
     window: &Window,
     body: impl FnOnce(Page) -> F,
 ) -> T {
-    drive_in(None, name, *window, body)
+    drive_in(true, name, *window, body)
 }
 
 fn drive_in<T: 'static, F: Future<Output = T> + 'static>(
-    shell: Option<&Path>,
+    saves_files: bool,
     name: &str,
     window: Window,
     body: impl FnOnce(Page) -> F,
 ) -> T {
     let folder = TempDir::new().unwrap();
-    let driver = Driver::start(&folder);
+    let driver = Driver::start(Engine::from_env(), folder.path());
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap();
     let tasks = tokio::task::LocalSet::new();
     let outcome = tasks.block_on(&runtime, async {
-        let page = Page::open(driver.port, shell, &folder, window).await;
+        let page = Page::open(driver.port, saves_files, folder.path(), window).await;
         // A task of its own, because a task's panic comes back as a value.
         let outcome = tokio::task::spawn_local(body(page.clone())).await;
         if outcome.is_err() {
@@ -101,42 +98,6 @@ fn drive_in<T: 'static, F: Future<Output = T> + 'static>(
         Ok(value) => value,
         Err(error) => std::panic::resume_unwind(error.into_panic()),
     }
-}
-
-/// Chromedriver, and with it every browser that it started.
-#[derive(Debug)]
-struct Driver {
-    process: Process,
-    port: u16,
-}
-
-impl Driver {
-    fn start(folder: &TempDir) -> Self {
-        let mut command = Command::new("chromedriver");
-        let process = Process::spawn("chromedriver", command.arg("--port=0"), folder.path());
-        let port = wait_for("chromedriver names its port", TIMEOUT, || {
-            let log = process.log();
-            let rest = log.split_once("successfully on port ")?.1;
-            rest.split_once('.')?.0.parse().ok()
-        });
-        Self { process, port }
-    }
-}
-
-impl Drop for Driver {
-    fn drop(&mut self) {
-        // A driver that is killed leaves its browser behind, so the browser goes first.
-        for pid in children(self.process.pid()) {
-            drop(Command::new("kill").args(["-9", &pid.to_string()]).output());
-        }
-    }
-}
-
-/// The processes that `parent` started, by the kernel's own list.
-fn children(parent: u32) -> Vec<u32> {
-    let list = fs::read_to_string(format!("/proc/{parent}/task/{parent}/children"));
-    let list = list.unwrap_or_default();
-    list.split_whitespace().filter_map(|pid| pid.parse().ok()).collect()
 }
 
 /// A command of the `DevTools` protocol, which chromedriver passes on to the tab.
@@ -154,33 +115,29 @@ impl WebDriverCompatibleCommand for DevToolsCommand {
 }
 
 impl Page {
-    async fn open(port: u16, shell: Option<&Path>, folder: &TempDir, window: Window) -> Self {
-        let Window(width, height, mobile) = window;
-        let profile = folder.path().join("profile");
-        let downloads = folder.path().join("downloads");
-        let mut options = json!({ "args": [
-            "--headless", "--no-sandbox", "--disable-gpu", "--disable-quic", "--no-first-run",
-            "--disable-background-networking", "--disable-component-update", "--disable-sync",
-            "--disable-dev-shm-usage",
-            format!("--user-data-dir={}", profile.display()),
-        ], "prefs": { "download.default_directory": downloads }, "mobileEmulation": { "deviceMetrics": {
-            "width": width, "height": height, "pixelRatio": 1.0, "touch": mobile, "mobile": mobile,
-        }}});
-        let mut capabilities = Map::new();
-        if let Some(shell) = shell {
-            options["binary"] = json!(shell);
-            capabilities.insert("browserName".into(), "chrome-headless-shell".into());
-        }
-        capabilities.insert("goog:chromeOptions".into(), options);
+    async fn open(port: u16, saves_files: bool, folder: &Path, window: Window) -> Self {
+        let (engine, downloads) = (Engine::from_env(), folder.join("downloads"));
+        let capabilities = engine.capabilities(folder, window, saves_files.then_some(&downloads));
         // With Nagle's algorithm, each small request would wait 40 ms for an ACK.
         let mut connector = HttpConnector::new();
         connector.set_nodelay(true);
         let client = ClientBuilder::new(connector)
-            .capabilities(capabilities)
+            .capabilities(serde_json::from_value(capabilities).unwrap())
             .connect(&format!("http://127.0.0.1:{port}"))
             .await
-            .expect("chromedriver opens a session");
-        Self { client, downloads }
+            .expect("the driver opens a session");
+        let page = Self { client, downloads };
+        if engine != Engine::Chromium {
+            page.resize(window).await;
+        }
+        page
+    }
+
+    /// Resizes the window around this viewport, as far as the browser allows.
+    async fn resize(&self, Window(width, height, _): Window) {
+        let toolbars = self.run("return Math.max(outerHeight - innerHeight, 0)", vec![]).await;
+        let toolbars: u32 = serde_json::from_value(toolbars).unwrap();
+        self.client.set_window_size(width.into(), u32::from(height) + toolbars).await.unwrap();
     }
 
     /// A file that the page has saved, as soon as it is whole; needs [`drive_with_downloads`].
@@ -195,10 +152,10 @@ impl Page {
         self.client.goto(url).await.unwrap();
     }
 
-    /// Sends a command of the `DevTools` protocol.
-    pub async fn devtools(&self, command: &str, params: Value) {
+    /// Sends a command of the `DevTools` protocol. Only Chromium has it.
+    pub async fn devtools(&self, command: &str, params: Value) -> Value {
         let command = DevToolsCommand(json!({ "cmd": command, "params": params }));
-        self.client.issue_cmd(command).await.unwrap();
+        self.client.issue_cmd(command).await.unwrap()
     }
 
     /// Switches the pages' own scripts off. [`Page::run`] still works.
@@ -259,6 +216,25 @@ impl Page {
                       e.dispatchEvent(new KeyboardEvent('keydown', \
                         { key: arguments[0], bubbles: true, cancelable: true }));";
         self.run(script, vec![json!(name)]).await;
+    }
+
+    /// Types on the real keyboard, so that Tab moves the focus and Enter presses a button.
+    pub async fn type_keys(&self, text: &str) {
+        let strokes =
+            text.chars().flat_map(|value| [KeyAction::Down { value }, KeyAction::Up { value }]);
+        self.perform(strokes).await;
+    }
+
+    /// Presses Shift+Tab on the real keyboard.
+    pub async fn shift_tab(&self) {
+        let keys = [Key::Shift, Key::Tab].map(char::from);
+        let down = keys.into_iter().map(|value| KeyAction::Down { value });
+        self.perform(down.chain(keys.into_iter().rev().map(|value| KeyAction::Up { value }))).await;
+    }
+
+    async fn perform(&self, strokes: impl Iterator<Item = KeyAction>) {
+        let actions = strokes.fold(KeyActions::new("keyboard".into()), KeyActions::then);
+        self.client.perform_actions(actions).await.unwrap();
     }
 
     /// Chooses in a `<select>`.
