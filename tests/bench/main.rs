@@ -1,8 +1,8 @@
 //! `cargo lab-bench`: throughput, memory and failover time, beside real servers in one run.
 //!
 //! All servers run with the same directives and are measured in turn, for several rounds, so that
-//! load on the machine affects all of them. The median is printed. [`world`] and [`site`] have no
-//! peer: they measure the simulator and the web pages.
+//! load on the machine affects all of them. The median is printed. [`world`], [`site`] and [`frames`]
+//! have no peer: they measure the simulator and the web pages.
 //!
 //! The last column of each table is the project's target.
 
@@ -11,6 +11,7 @@
 mod cpu;
 mod failover;
 mod fill;
+mod frames;
 mod memory;
 mod reshard;
 mod sentinel;
@@ -36,7 +37,7 @@ use tokio::signal::unix::{SignalKind, signal};
 const PEERS: [ServerKind; 2] = [ServerKind::Redis8, ServerKind::Valkey];
 
 const HELP: &str = "\
-cargo lab-bench [speed] [memory] [failover] [sentinel] [reshard] [world] [site] [options]
+cargo lab-bench [speed] [memory] [failover] [sentinel] [reshard] [world] [site] [frames] [options]
 
 speed                 redis-benchmark -c 50: GET, SET and INCR, at -P 1 and -P 16, beside
                       Redis 8.8 and Valkey 9.1: the ratio is to the faster one
@@ -47,9 +48,11 @@ reshard               slots at once and key by key, beside Valkey and Redis: key
 world                 virtual time of idle clusters, natively and in the page
 site                  time until start and answer pages show text and picture, at 10 Mbit/s
                       with a four times slower processor
+frames                frames a second of the Lab under load, at 6, 12 and 30 servers
                       (without any of these words: speed and memory)
 
---rounds N            rounds of speed, in each of which all are measured; of reshard, world, site (5)
+--rounds N            rounds of speed, in each of which all are measured; of reshard, world, site,
+                      frames (5)
 --requests N          requests of one measurement at -P 1; four times as many at -P 16 (200000)
 --keys N,N            numbers of different keys of speed (100000,1000000)
 --size N              bytes of a value of speed (3, as redis-benchmark has it)
@@ -70,6 +73,7 @@ struct Options {
     reshard: bool,
     world: bool,
     site: bool,
+    frames: bool,
     rounds: usize,
     requests: u64,
     keys: Vec<u64>,
@@ -126,6 +130,7 @@ fn options() -> Result<Option<Options>> {
         reshard: false,
         world: false,
         site: false,
+        frames: false,
         rounds: 5,
         requests: 200_000,
         keys: vec![100_000, 1_000_000],
@@ -157,6 +162,7 @@ fn options() -> Result<Option<Options>> {
                 "reshard" => options.reshard = true,
                 "world" => options.world = true,
                 "site" => options.site = true,
+                "frames" => options.frames = true,
                 other => bail!("unknown word: {other}"),
             },
             other => return Err(other.unexpected().into()),
@@ -168,7 +174,8 @@ fn options() -> Result<Option<Options>> {
         || kills
         || options.reshard
         || options.world
-        || options.site)
+        || options.site
+        || options.frames)
     {
         (options.speed, options.memory) = (true, true);
     }
@@ -197,6 +204,9 @@ fn run(options: &Options) -> Result<()> {
     }
     if options.world {
         world::run(options.rounds)?;
+    }
+    if options.frames {
+        frames::run(options.rounds)?;
     }
     if options.site {
         site::run(options.rounds)?;

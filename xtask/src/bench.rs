@@ -9,7 +9,7 @@ use crate::{packages, run};
 /// Runs the benchmark with the caller's options.
 pub fn bench(options: &[OsString]) -> Result<()> {
     packages::ensure(packages::REDIS)?;
-    if options.iter().any(|option| option == "site" || option == "world") {
+    if options.iter().any(|option| option == "site" || option == "world" || option == "frames") {
         packages::ensure(packages::BROWSER)?;
     }
     let mut cargo = run::cargo();
