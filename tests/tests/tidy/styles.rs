@@ -3,10 +3,11 @@
 use super::{assert_none, files};
 
 /// A feature, and what has to be beside it.
-const FALLBACKS: [(&str, &str); 4] = [
+const FALLBACKS: [(&str, &str); 5] = [
     (" user-select:", "-webkit-user-select:"),
     (" backdrop-filter:", "-webkit-backdrop-filter:"),
     (" box-decoration-break:", "-webkit-box-decoration-break:"),
+    ("text-decoration: underline ", "text-decoration-line:"),
     (":popover-open", r".\:popover-open"),
 ];
 
