@@ -8,7 +8,7 @@ gloss-clusterdown = This server considers the cluster down: a slot has no workin
 gloss-readonly = This server is a replica. Send writes to its master.
 gloss-wrongtype = This key holds a different type of value. TYPE tells you which one.
 gloss-unknown = Slotscope does not know this command (yet). A real server might.
-gloss-node = This server does not know that node ID. CLUSTER NODES lists the IDs that it knows.
+gloss-node = This command needs a node ID that the server knows, not a port. Each line of CLUSTER NODES begins with an ID. Here, its first 8 characters are enough.
 gloss-master = This server is already the master. Send the command to its replica.
 gloss-force = The master does not answer, so it cannot hand over its last data. FORCE works without it, but still needs votes from more than half of the masters. TAKEOVER needs no votes.
 
@@ -46,3 +46,5 @@ terminal-earlier = Previous command
 terminal-complete = Complete the word
 terminal-delete-word = Delete the last word
 terminal-on-copy = On this screen your commands run on a copy of the cluster. The picture does not change.
+terminal-new-question = Next question
+terminal-hidden-lines = ({ $n } similar lines are not shown)

@@ -134,7 +134,11 @@ impl Page {
         for (index, stop) in stops.iter().enumerate().skip(logged.max(1)) {
             if stop.screen != stops[index - 1].screen {
                 terminal.separate(index, "terminal-new-screen");
-            } else if stop.run != stops[index - 1].run {
+            } else if player.presses()[index - 1] == Press::SecondQuiz {
+                terminal.separate(index, "terminal-new-question");
+            } else if stop.run != stops[index - 1].run
+                && matches!(player.presses()[index - 1], Press::Button(..))
+            {
                 terminal.separate(index, "terminal-new-attempt");
             }
             if !player.layers(stop).contains(&&Layer::Shell) {
@@ -208,6 +212,7 @@ impl Page {
     }
 
     fn apply_line_result(&mut self, response: Result<LineResult, WorkerError>) -> Vec<Cmd> {
+        let port = self.prompt_port();
         let terminal = &mut self.lesson.terminal;
         let sent_at = terminal.pending_at_stop.take();
         // If a button was pressed in the meantime, the result no longer applies.
@@ -226,7 +231,7 @@ impl Page {
             }
         };
         let (stop, is_asking) = (player.stops().len(), prompt == Prompt::Answer.to_string());
-        let row = Row::Command(Exchange::typed(None, &typed.line, &output, &errors));
+        let row = Row::Command(Exchange::typed(Some(port), &typed.line, &output, &errors));
         (self.console.connection, self.run.selected) = (connection, None);
         if let Some(scratch) = &mut terminal.scratch {
             terminal.rows.push((scratch.stop, row));

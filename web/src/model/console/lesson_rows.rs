@@ -28,14 +28,15 @@ pub(super) fn rows_of_stop(
             };
             return vec![Exchange::typed(None, &typed.line, output, &[])];
         }
-        (Press::Button(at, _), _) => {
+        (Press::Button(at, inputs), _) => {
             let button = &screen.buttons[*at];
+            // The label of a picker ends where its value follows.
+            let picked = inputs.iter().zip(&button.inputs).filter(|(_, input)| input.is_picker);
+            let label = picked
+                .fold(plain_text(&button.label), |label, ((_, value), _)| label + " " + value);
             // The next screen's own actions may be what the reader has to find out.
             let has_setup = button.task.is_none() && !player.screen(stop).plan.actions.is_empty();
-            (
-                !button.shell_lines.is_empty() || has_setup || button.is_reset(),
-                Label::Text(plain_text(&button.label)),
-            )
+            (!button.shell_lines.is_empty() || has_setup || button.is_reset(), Label::Text(label))
         }
         (Press::Answer(_), StopContent::Answered { quiz, .. }) => (
             !screen.quizzes[quiz].shell_lines.is_empty(),

@@ -7,7 +7,9 @@ use slotscope_core::{
 };
 use slotscope_tutorial::{
     Lang,
-    drill::{Entry, Messages, Prompt, Step, format_clock, is_server_command, split_prompt},
+    drill::{
+        Entry, Messages, Prompt, Step, format_clock, is_server_command, programs, split_prompt,
+    },
 };
 
 use crate::{
@@ -59,8 +61,9 @@ impl Exchange {
     pub(super) fn typed(port: Option<u16>, line: &str, output: &str, errors: &[String]) -> Self {
         let (port, line) =
             split_prompt(line).map_or((port, line), |(port, rest)| (Some(port), rest));
+        let name = line.split(' ').next().unwrap_or_default();
         Self {
-            port: port.filter(|_| line.split(' ').next().is_some_and(is_server_command)),
+            port: port.filter(|_| is_server_command(name) || programs().all(|it| it != name)),
             line: line.into(),
             output: output.into(),
             errors: errors.into(),

@@ -27,7 +27,7 @@ pub(super) fn log(cx: ViewContext<'_>, rows: &[Row], welcome: Html) -> Html {
         let content = match row {
             Row::Separator(text) => html! { <p class="terminal-separator">{ label(cx, text) }</p> },
             Row::Command(exchange) => {
-                let output = output_lines(&exchange.output);
+                let output = output_lines(cx, &exchange.output);
                 lines += 1 + output.len();
                 html! {
                     <>
@@ -79,12 +79,16 @@ fn command(cx: ViewContext<'_>, exchange: &Exchange) -> Html {
 }
 
 /// The lines of an output, without the middle of each long list of slot moves.
-fn output_lines(output: &str) -> Vec<String> {
+fn output_lines(cx: ViewContext<'_>, output: &str) -> Vec<String> {
     let is_move = |line: &str| line.trim_start().starts_with("Moving slot");
     let lines: Vec<&str> = output.trim_end().lines().collect();
     let shorten = |group: &[&str]| match group {
         [first, hidden @ .., last] if hidden.len() > 3 => {
-            vec![(*first).into(), format!("⋮ {}", hidden.len()), (*last).into()]
+            vec![
+                (*first).into(),
+                t!(cx.messages, "terminal-hidden-lines", n = hidden.len()),
+                (*last).into(),
+            ]
         }
         _ => group.iter().copied().map(shorten_progress_bar).collect(),
     };
