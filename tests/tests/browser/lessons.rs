@@ -261,7 +261,7 @@ fn a_verdict_appears_below_the_buttons_and_in_view_with_the_stage() {
                 for (button, position) in buttons.iter().zip(1..) {
                     let button = with("lesson-action", &[("data-action", button)]);
                     page.click(&button).await;
-                    page.wait_for(&format!("{button} [aria-label='step {position}']")).await;
+                    page.wait_for(&format!("{button} [data-steps='{position}']")).await;
                 }
                 page.wait_for(&with("check", &[("data-state", state)])).await;
                 let (top, bottom) = edges(&page, &id("check")).await;
@@ -270,7 +270,7 @@ fn a_verdict_appears_below_the_buttons_and_in_view_with_the_stage() {
                 assert!(edges(&page, ".stage").await.0 >= 0.0);
                 page.click(&id("begin-again")).await;
                 page.wait_for(&with("check", &[("data-state", "open")])).await;
-                assert_eq!(page.count(&format!("{} i", id("press-order"))).await, 0);
+                assert_eq!(page.count(&id("press-order")).await, 0);
             }
             page.wait_for(&with("check", &[("data-met", "true")])).await;
         });

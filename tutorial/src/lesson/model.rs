@@ -279,12 +279,13 @@ pub struct Check {
 }
 
 impl Screen {
-    /// Whether the reader answers or acts on this screen, and sees the result without leaving it.
+    /// Whether the reader types on this screen, or sees the result of an answer or action there.
     #[must_use]
     pub fn is_interactive(&self) -> bool {
         self.plan.is_free_play
             || self.quizzes.iter().any(|quiz| !quiz.explanation.is_empty())
             || self.buttons.iter().any(|button| button.task.is_some())
+            || self.buttons.iter().flat_map(|button| &button.inputs).any(|input| !input.is_picker)
     }
 
     /// The screen's id, then the ids of the screens that it replaces.

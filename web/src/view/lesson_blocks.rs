@@ -18,11 +18,14 @@ pub(super) fn sign(state: TaskState) -> Html {
 
 /// Renders the screen's commands, which go below the headline.
 pub(super) fn command(step: &Step) -> Html {
-    // A line must not break at the hyphen of an option.
-    let word = |word: &str| html! { <>{ " " }<span class="typed-word">{ word }</span></> };
+    // A line must not break at the hyphen of an option, or between an option and its value.
+    let word =
+        |words: &[&str]| html! { <>{ " " }<span class="typed-word">{ words.join(" ") }</span></> };
     let lines = step.command.iter().map(|line| {
         let (first, rest) = line.split_once(' ').unwrap_or((line, ""));
-        html! { <>{ first.to_owned() }{ for rest.split(' ').map(word) }{ "\n" }</> }
+        let words: Vec<&str> = rest.split(' ').collect();
+        let groups = words.chunk_by(|one, next| one.starts_with('-') && !next.starts_with('-'));
+        html! { <>{ first.to_owned() }{ for groups.map(word) }{ "\n" }</> }
     });
     html! { if !step.command.is_empty() { <pre class="command"><code>{ for lines }</code></pre> } }
 }

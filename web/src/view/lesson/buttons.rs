@@ -73,13 +73,15 @@ fn action_button(
     let (lesson, w) = (&cx.page.lesson, cx.messages);
     let down = cx.page.stopped_target(button, &inputs);
     let order = lesson.press_order(at, pick.map(|_| &inputs));
-    let numbers = order.iter().skip(order.len().saturating_sub(MAX_ORDER_NUMBERS));
+    let latest = order.iter().skip(order.len().saturating_sub(MAX_ORDER_NUMBERS));
+    let numbers = latest.map(usize::to_string).collect::<Vec<_>>().join(", ");
+    let has_fields = pick.is_none() && !inputs.is_empty();
     let is_reviewing = lesson.is_reviewing() && lesson.target_stop().is_none();
     let is_disabled = down.is_some() || is_reviewing;
     let press = Msg::Lesson(LessonMsg::Pressed(Press::Button(at, inputs)));
     html! {
         <button
-            class="lesson-action"
+            class={classes!("lesson-action", (has_fields || button.task.is_none()).then_some("is-main"))}
             data-testid={if pick.is_some() { "lesson-pick" } else { "lesson-action" }}
             data-action={at.to_string()}
             data-value={pick.cloned()}
@@ -89,9 +91,9 @@ fn action_button(
         >
             { pick.cloned().unwrap_or_else(|| plain_text(&button.label)) }
             if let Some(port) = down { <small>{ t!(w, "lesson-target-down", port = port.to_string()) }</small> }
-            <span class="lesson-order" data-testid="press-order">
-                { for numbers.map(|n| html! { <i role="img" aria-label={t!(w, "lesson-press-number", n = *n)}>{ *n }</i> }) }
-            </span>
+            if !order.is_empty() && !has_fields {
+                <span class="lesson-order" data-testid="press-order" data-steps={numbers.clone()}>{ t!(w, "lesson-press-number", n = numbers.as_str()) }</span>
+            }
         </button>
     }
 }

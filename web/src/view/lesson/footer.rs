@@ -4,7 +4,7 @@ use slotscope_tutorial::{Player, Stop};
 use yew::prelude::*;
 
 use crate::{
-    model::{LessonMsg, Msg, START_STORY_ID, is_task},
+    model::{LessonMsg, Msg, Route, START_STORY_ID, is_task},
     t,
     view::{ViewContext, versions},
 };
@@ -22,12 +22,17 @@ pub(super) fn footer(cx: ViewContext<'_>, player: &Player, stop: &Stop) -> Html 
         // Only tasks earn a tick; visiting a screen does not.
         let mut tasks = screen.checks.iter().filter(|check| is_task(check));
         let ticked = tasks.any(|check| player.ticks().contains(&check.id));
+        // A shortcut for the mouse. The lesson's title lists the same screens as links.
+        let route = Route::Lesson { id: player.lesson().id.clone(), at: Some(screen.id.clone()) };
+        let can_open = !cx.page.settings.in_class && !cx.page.settings.narrow;
+        let onclick = can_open.then(|| cx.on(Msg::Navigate(route)));
         let class = classes!(
             (at <= reached).then_some("seen"),
             (at == stop.screen).then_some("now"),
+            can_open.then_some("opens"),
             ticked.then_some("tick"),
         );
-        html! { <i {class} title={screen.title.clone()} /> }
+        html! { <i {class} {onclick} title={screen.title.clone()} /> }
     });
     let (n, of) = (stop.screen + 1, player.lesson().screens.len());
     html! {
