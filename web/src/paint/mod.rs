@@ -9,7 +9,9 @@ use slotscope_core::sim::FlightKind;
 use crate::{
     model::{Page, Route, Run, Theme},
     scene::{
-        NodeGlyph,
+        FreeSpace, NodeGlyph, Rect,
+        geometry::as_f64,
+        layout::is_crowded,
         message_animations::{Dot, DotKind, is_foreground, name},
         pen::{Area, Pen, Point, Stroke, SvgWriter, TextStyle},
         reader_client::Packet,
@@ -31,6 +33,8 @@ const DARK: Colours =
 
 /// Replication traffic.
 const REPLICATION: DotKind = DotKind::Message(FlightKind::Replication);
+/// With more messages, their arrows and names would hide the servers.
+const ANNOTATED_MAX: usize = 8;
 /// Length of the tail that shows a message's direction in a still picture.
 const TAIL: f64 = 22.0;
 
@@ -44,6 +48,12 @@ pub fn paint(canvas: &HtmlCanvasElement, dots: &[Dot], still: bool, page: &Page,
     draw(&mut surface, dots, still, page, run, colours);
 }
 
+/// The size of a stage's canvas in CSS pixels; `None` while it is hidden.
+pub fn size_of(canvas: &HtmlCanvasElement) -> Option<(u16, u16)> {
+    let length = |pixels: i32| u16::try_from(pixels).ok().filter(|pixels| *pixels > 0);
+    length(canvas.client_width()).zip(length(canvas.client_height()))
+}
+
 /// Draws the `dots` as SVG in the light theme, for export.
 pub fn to_svg(dots: &[Dot], page: &Page) -> String {
     let mut sketch = SvgWriter::default();
@@ -53,12 +63,23 @@ pub fn to_svg(dots: &[Dot], page: &Page) -> String {
 
 fn draw(pen: &mut dyn Pen, dots: &[Dot], still: bool, page: &Page, run: &Run, colours: &Colours) {
     let settings = &page.settings;
-    let is_annotated = still && matches!(page.route, Route::Lab { .. });
+    let in_lab = matches!(page.route, Route::Lab { .. });
+    let is_annotated = still && in_lab && dots.len() <= ANNOTATED_MAX;
     // A paused message in a lesson is the subject of the text, so it is larger.
-    let size = if settings.is_projected() || (still && !is_annotated) { 9.0 } else { 5.0 };
+    let size = if settings.is_projected() || (still && !in_lab) { 9.0 } else { 5.0 };
     let width = if settings.is_projected() { 3.0 } else { 1.75 };
     // Heartbeats are labelled only if they are too few to overlap.
     let all_named = dots.len() <= 4;
+    let mut space = FreeSpace::new(run.scene.frame.bounds());
+    run.scene.nodes.iter().for_each(|node| space.take(node.position.bounds()));
+    let (background, dots): (Vec<&Dot>, Vec<&Dot>) =
+        dots.iter().partition(|dot| in_lab && is_background(dot, run));
+    if run.selected.is_none() && !background.is_empty() {
+        // One path for all of them is much cheaper than a symbol for each.
+        let specks: Vec<_> =
+            background.iter().map(|dot| ((dot.x - 1.5, dot.y), (dot.x + 1.5, dot.y))).collect();
+        pen.lines(&specks, Stroke { alpha: 0.45, ..Stroke::solid(colours.faint, 3.0) });
+    }
     for dot in dots {
         let stroke = Stroke::solid(colour(dot, colours), width);
         if let Some(machines) = run.scene.two_machines.filter(|_| dot.kind == REPLICATION) {
@@ -85,7 +106,11 @@ fn draw(pen: &mut dyn Pen, dots: &[Dot], still: bool, page: &Page, run: &Run, co
                 let size = (size * 2.4).max(11.0);
                 let around = Some(colours.stage);
                 let style = TextStyle { colour: stroke.colour, size, weight: 600, outline: around };
-                pen.centred_text((dot.x, dot.y - size * 0.67 - 8.0), name, style);
+                let centre = (dot.x, dot.y - size * 0.67 - 8.0);
+                let place = Rect::centred(centre, (as_f64(name.len()) * size * 0.7, size));
+                if space.place([place]).is_some() {
+                    pen.centred_text(centre, name, style);
+                }
             }
         } else if !(still && overlaps_node(dot, run)) {
             draw_tail(pen, dot, stroke);
@@ -95,6 +120,13 @@ fn draw(pen: &mut dyn Pen, dots: &[Dot], still: bool, page: &Page, run: &Run, co
     if let Some(packet) = page.client_packet() {
         draw_client_packet(pen, &packet, run, colours);
     }
+}
+
+/// Whether a dot is a heartbeat of a large cluster that does not concern the selected server.
+fn is_background(dot: &Dot, run: &Run) -> bool {
+    is_crowded(run.scene.nodes.len())
+        && matches!(dot.kind, DotKind::Message(FlightKind::Ping | FlightKind::Pong))
+        && dot.flight.is_none_or(|(from, to, _)| ![Some(from), Some(to)].contains(&run.selected))
 }
 
 /// Draws a replicated write or its acknowledgement in the two-machine layout.

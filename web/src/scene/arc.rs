@@ -1,9 +1,6 @@
 //! A curve between two servers that avoids the servers between them.
 
-use super::{NodeGlyph, Scene, message_animations::partition_offset};
-
-/// A point on the stage.
-type Point = (f64, f64);
+use super::{NodeGlyph, Scene, geometry::Point};
 
 /// The minimum distance between a curve and a server that it passes.
 const CLEARANCE: f64 = 14.0;
@@ -18,12 +15,9 @@ const SAMPLES: [f64; 9] = [0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8, 0.9];
 /// is clear.
 #[must_use]
 pub fn detour(scene: &Scene, from: &NodeGlyph, to: &NodeGlyph) -> Option<(String, Point)> {
-    let disc = |node: &NodeGlyph| {
-        let (dx, dy) = partition_offset(scene, node.host);
-        ((node.position.x + dx, node.position.y + dy), node.position.r)
-    };
+    let disc = |node: &NodeGlyph| (node.position.centre(), node.position.r);
     let others = scene.nodes.iter().filter(|node| ![from.host, to.host].contains(&node.host));
-    let discs: Vec<(Point, f64)> = others.filter(|node| !node.is_removed).map(disc).collect();
+    let discs: Vec<(Point, f64)> = others.filter(|node| node.is_shown()).map(disc).collect();
     let ends = [disc(from), disc(to)];
     let straight = Curve::with_offset(ends[0].0, ends[1].0, 0.0);
     // The sentinel layout has no room for an arc between neighbours.

@@ -1,389 +1,255 @@
-//! The layout of the stage: slots at the top, servers in the middle, applications at the bottom.
+//! Gives each server its place. A place depends on the server's shard and never on its role, so
+//! nothing moves in a failover.
 //!
-//! The servers are on two circles. The inner one holds the voters (masters that own slots), and the
-//! outer one all others. Shards are spaced evenly, with A at twelve o'clock, and replicas fan out
-//! behind their master.
+//! Up to three small shards form a star, a few unrelated servers form a ring, and everything else
+//! gets a row per shard. In all three, the servers stand in columns, between which the line of a
+//! partition can pass.
 
-/// The dimensions of a stage, in its own pixels.
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Frame {
-    /// The width and height of the drawing.
-    pub size: (f64, f64),
-    /// Centre of both circles.
-    pub centre: (f64, f64),
-    /// Radius of the circle of voters.
-    pub inner: f64,
-    /// Radius of the circle of all others.
-    pub outer: f64,
-    /// Radius of a master.
-    pub master: f64,
-    /// Half the side of a replica.
-    pub replica: f64,
-    /// The slot bar: left, top, width, height.
-    pub ruler: (f64, f64, f64, f64),
-    /// The y coordinate of the applications' centres, and their maximum width.
-    pub app_row: (f64, f64),
-    /// The font size of the port labels.
-    pub font_size: f64,
-    /// The lower limit for servers.
-    pub floor: f64,
-    /// The minimum number of positions for masters, so that the layout does not shift while a
-    /// cluster is being built.
-    pub min_sectors: u8,
-}
+use slotscope_core::sim::HostIdx;
 
-/// A desktop window.
-pub const DESKTOP: Frame = Frame {
-    size: (880.0, 828.0),
-    centre: (452.0, 424.0),
-    inner: 158.0,
-    outer: 300.0,
-    master: 50.0,
-    replica: 43.0,
-    ruler: (40.0, 28.0, 800.0, 26.0),
-    app_row: (792.0, 440.0),
-    font_size: 20.0,
-    floor: 740.0,
-    min_sectors: DEFAULT_SECTORS,
+use super::{
+    Frame, Rect,
+    geometry::{Point, as_f64},
 };
 
-/// The lab in a desktop window, with the timeline below the applications.
-pub const LAB: Frame = Frame { app_row: (736.0, 296.0), floor: 702.0, ..DESKTOP };
-
-/// A phone.
-pub const PHONE: Frame = Frame {
-    size: (390.0, 432.0),
-    centre: (205.0, 226.0),
-    inner: 74.0,
-    outer: 150.0,
-    master: 28.0,
-    replica: 27.0,
-    ruler: (20.0, 4.0, 350.0, 20.0),
-    app_row: (408.0, 340.0),
-    font_size: 16.0,
-    floor: 384.0,
-    min_sectors: DEFAULT_SECTORS,
-};
-
-/// The lab on a phone.
-pub const LAB_PHONE: Frame = Frame { floor: 378.0, ..PHONE };
-
-/// A phone as long as there are slots and no servers.
-pub const PHONE_SLOTS_ONLY: Frame =
-    Frame { size: (390.0, 180.0), app_row: (150.0, 340.0), ..PHONE };
-
-/// A classroom projector, legible from the last row.
-pub const PROJECTOR: Frame = Frame {
-    size: (760.0, 756.0),
-    centre: (388.0, 388.0),
-    inner: 150.0,
-    outer: 284.0,
-    master: 64.0,
-    replica: 54.0,
-    ruler: (20.0, 8.0, 720.0, 34.0),
-    app_row: (726.0, 560.0),
-    font_size: 34.0,
-    floor: 684.0,
-    min_sectors: DEFAULT_SECTORS,
-};
-
-/// The lab on a projector, where applications show their error counts.
-pub const LAB_PROJECTOR: Frame = Frame { app_row: (704.0, 440.0), floor: 670.0, ..PROJECTOR };
-
-impl Frame {
-    /// With many shards, shrinks and raises the circles to leave room for the applications.
-    #[must_use]
-    pub fn with_room_for(&self, shards: u8) -> Self {
-        let below = self.centre.1 + self.outer + self.replica - self.floor;
-        if below <= 0.0 || shards <= DEFAULT_SECTORS {
-            return *self;
-        }
-        Self {
-            centre: (self.centre.0, self.centre.1 - below / 2.0),
-            outer: self.outer - below / 2.0,
-            inner: self.inner - below / 3.0,
-            ..*self
-        }
-    }
-}
-
-/// One of the two circles of servers.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Circle {
-    /// The voting masters.
-    Inner,
-    /// All other servers.
-    Outer,
-}
-
-impl Circle {
-    /// The stable name that tests and style sheets use.
-    #[must_use]
-    pub const fn id(self) -> &'static str {
-        match self {
-            Self::Inner => "inner",
-            Self::Outer => "outer",
-        }
-    }
-}
+/// Half the side of a replica, relative to the radius of a master.
+pub const REPLICA_SCALE: f64 = 0.88;
+/// A smaller glyph has no room for its port.
+const LABELLED_RADIUS_MIN: f64 = 16.0;
+/// The least distance between the centres of two servers, in radii.
+const SPACING: f64 = 2.7;
+/// The number of arms of the star, and the most servers in each.
+const ARMS: usize = 3;
+/// The most servers side by side on a phone.
+const PHONE_COLUMNS: usize = 6;
+/// The height that a row needs for small servers and one line of text.
+const ROW_HEIGHT_MIN: f64 = 66.0;
+/// The gap between two applications.
+const APP_GAP: f64 = 12.0;
 
 /// A place on the stage.
-#[derive(Clone, Copy, Debug, PartialEq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Position {
     /// From the left.
     pub x: f64,
     /// From the top.
     pub y: f64,
-    /// Radius of the glyph (half a side for replicas).
+    /// Radius of the glyph (half a side for replicas); zero if it is not drawn.
     pub r: f64,
-    /// Direction from the centre, in radians; zero points right, growing clockwise.
-    pub angle: f64,
-    /// Which circle.
-    pub circle: Circle,
 }
 
-/// The default number of positions for masters.
-const DEFAULT_SECTORS: u8 = 3;
+impl Position {
+    /// The centre of the glyph.
+    #[must_use]
+    pub const fn centre(&self) -> Point {
+        (self.x, self.y)
+    }
 
-/// Whether a glyph is too small for its label.
-#[must_use]
-pub fn is_too_small_for_label(position: &Position) -> bool {
-    position.r < 16.0
+    /// The square around the glyph.
+    #[must_use]
+    pub fn bounds(&self) -> Rect {
+        Rect::centred(self.centre(), (2.0 * self.r, 2.0 * self.r))
+    }
+
+    /// Whether the glyph has room for its port.
+    #[must_use]
+    pub fn fits_port(&self) -> bool {
+        self.r >= LABELLED_RADIUS_MIN
+    }
 }
 
-/// Whether this many servers need small glyphs.
+/// The servers to place.
+#[derive(Clone, Debug, Default)]
+pub struct Groups {
+    /// The servers of each shard, beginning with its first master.
+    pub shards: Vec<Vec<HostIdx>>,
+    /// The servers that belong to no shard.
+    pub lone: Vec<HostIdx>,
+}
+
+/// The places of all servers.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Layout {
+    /// The centre of each server.
+    pub places: Vec<(HostIdx, Point)>,
+    /// The radius of a master.
+    pub radius: f64,
+    /// Whether each shard has a row.
+    pub has_rows: bool,
+    /// The height that the stage needs on a phone; zero if the usual height is enough.
+    pub phone_height: f64,
+}
+
+/// Whether there are too many servers to show details beside each.
 #[must_use]
 pub const fn is_crowded(count: usize) -> bool {
     count > 12
 }
 
-/// The positions of all hosts, given the shard and circle of each.
+/// Places the servers in the room that `frame` has for them.
 #[must_use]
-pub fn positions(frame: &Frame, nodes: &[(Option<u8>, Circle)]) -> Vec<Position> {
-    let shards = nodes.iter().filter_map(|n| n.0).max().map_or(0, |last| last + 1);
-    if shards == 0 {
-        return unassigned_positions(frame, nodes);
+pub fn arrange(frame: &Frame, groups: &Groups) -> Layout {
+    ring(frame, groups).or_else(|| star(frame, groups)).unwrap_or_else(|| rows(frame, groups))
+}
+
+/// The measures of a star or a ring.
+struct Grid {
+    /// The centre of the topmost place in the middle column.
+    origin: Point,
+    column_width: f64,
+    /// The vertical distance from the topmost to the lowest place.
+    span: f64,
+    radius: f64,
+}
+
+impl Grid {
+    /// `least` and `most` limit the span, in radii.
+    fn new(frame: &Frame, columns: f64, (least, most): (f64, f64)) -> Self {
+        let room = frame.servers;
+        let column_width = (room.width / (columns + 0.1)).min(frame.master * 2.9);
+        let radius = frame.master.min(column_width / SPACING).min(room.height / (least + SPACING));
+        let margin = radius * SPACING / 2.0;
+        // If there is room to spare, a line of it is for the labels of the lowest servers.
+        let label = (room.height - 2.0 * margin - least * radius).min(frame.font_size);
+        let span = (room.height - 2.0 * margin - label).min(most * radius);
+        let top = (frame.centre.1 - span / 2.0).min(room.bottom() - margin - label - span);
+        Self { origin: (room.centre().0, top.max(room.y + margin)), column_width, span, radius }
     }
-    let wanted = shards.max(frame.min_sectors);
-    // An odd number of sectors keeps six o'clock free, between the masters and the applications.
-    let (frame, total) = (&frame.with_room_for(wanted), wanted | 1);
-    let sector = std::f64::consts::TAU / f64::from(total);
-    let scale = if is_crowded(nodes.len()) { 0.62 } else { 1.0 };
-    let inner = match shards {
-        _ if !is_crowded(nodes.len()) => frame.inner,
-        ..=15 => frame.inner * 1.24,
-        _ => frame.outer * 0.75,
+
+    /// Each seat is a column, counted from the middle, and a fraction of the span.
+    fn layout(&self, seats: impl Iterator<Item = (HostIdx, Point)>) -> Layout {
+        let (x, y) = self.origin;
+        let place = |(column, down): Point| (x + column * self.column_width, y + down * self.span);
+        let places = seats.map(|(host, seat)| (host, place(seat))).collect();
+        Layout { places, radius: self.radius, ..Layout::default() }
+    }
+}
+
+/// Up to six servers of which none replicates another.
+fn ring(frame: &Frame, groups: &Groups) -> Option<Layout> {
+    if groups.shards.iter().any(|shard| shard.len() > 1) {
+        return None;
+    }
+    let mut hosts: Vec<HostIdx> =
+        groups.shards.iter().flatten().chain(&groups.lone).copied().collect();
+    hosts.sort_unstable();
+    let (columns, span, seats): (_, _, &[Point]) = match hosts.len().max(groups.shards.len()) {
+        0 | 1 => (1.0, (0.0, 0.0), &[(0.0, 0.0)]),
+        2 => (3.0, (0.0, 0.0), &[(-1.0, 0.0), (1.0, 0.0)]),
+        3 => (3.0, (2.6, 4.8), &[(0.0, 0.0), (1.0, 1.0), (-1.0, 1.0)]),
+        4 => (3.4, (4.0, 6.4), &[(-1.1, 0.0), (1.1, 0.0), (1.1, 1.0), (-1.1, 1.0)]),
+        5 => (5.0, (4.6, 8.4), &[(0.0, 0.0), (2.0, 0.4), (1.0, 1.0), (-1.0, 1.0), (-2.0, 0.4)]),
+        // Future masters and replicas alternate, so that their paths to the star do not cross.
+        6 => (
+            4.0,
+            (5.6, 9.2),
+            &[(0.0, 0.0), (1.4, 0.75), (-1.4, 0.75), (1.4, 0.25), (0.0, 1.0), (-1.4, 0.25)],
+        ),
+        _ => return None,
     };
-    // A node without a shard also gets a sector, a free one if possible, so that it stays in place
-    // while others join shards.
-    let alone = nodes.iter().filter(|(shard, _)| shard.is_none()).count();
-    let has_room = usize::from(shards) + alone <= usize::from(frame.min_sectors);
-    let mut free = shards..;
-    let seats = (0..).zip(nodes).map(|(n, (shard, circle))| {
-        let turn = || u8::try_from(n % u32::from(total)).unwrap_or(0);
-        let own = || free.next().filter(|_| has_room).unwrap_or_else(turn);
-        (shard.unwrap_or_else(own), *circle)
+    Some(Grid::new(frame, columns, span).layout(hosts.into_iter().zip(seats.iter().copied())))
+}
+
+/// A triangle of first masters, clockwise from the top, with the other servers behind them.
+fn star(frame: &Frame, groups: &Groups) -> Option<Layout> {
+    let mut arms = groups.shards.clone();
+    arms.resize(arms.len().max(ARMS), Vec::new());
+    for host in &groups.lone {
+        arms.iter_mut().min_by_key(|arm| arm.len())?.push(*host);
+    }
+    if arms.len() > ARMS || arms.iter().any(|arm| arm.len() > ARMS) {
+        return None;
+    }
+    let grid = Grid::new(frame, 5.0, (5.8, 9.6));
+    let radius = grid.radius / grid.span;
+    let seat = |side: f64, rank: usize, arm: &[HostIdx]| {
+        // A lone server does not push a replica aside.
+        let is_pair = arm.get(2).is_some_and(|host| !groups.lone.contains(host));
+        match (side == 0.0, rank, is_pair) {
+            (true, 0, _) => (0.0, (2.8 * radius).max(0.32)),
+            (true, 1, false) => (0.0, 0.0),
+            (true, 1, true) => (-1.0, 0.0),
+            (true, _, true) => (1.0, 0.0),
+            (true, _, false) => (2.0, 0.0),
+            (false, 0, _) => (side, 0.85),
+            (false, 1, false) | (false, 2, true) => (2.0 * side, 1.0),
+            (false, ..) => (2.0 * side, 0.5),
+        }
+    };
+    let seats = arms.iter().zip([0.0, 1.0, -1.0]).flat_map(|(arm, side)| {
+        arm.iter().enumerate().map(move |(rank, host)| (*host, seat(side, rank, arm)))
     });
-    let seats: Vec<(u8, Circle)> = seats.collect();
-    let positions: Vec<Position> = seats
-        .iter()
-        .enumerate()
-        .map(|(n, seat)| {
-            let peers = |range: &[(u8, Circle)]| range.iter().filter(|peer| *peer == seat).count();
-            let (rank, count) = (peers(&seats[..n]), peers(&seats));
-            let (radius, r) = match seat.1 {
-                Circle::Inner => (inner, frame.master * scale),
-                Circle::Outer => (frame.outer, frame.replica * scale),
-            };
-            // A glyph must fit into its share of the circle.
-            let r = r.min(0.42 * radius * sector / as_f64(count));
-            let base = f64::from(seat.0) * sector - std::f64::consts::FRAC_PI_2;
-            let gap = 4.4 * r / radius;
-            // In a crowded sector, space the nodes evenly.
-            let room = sector / as_f64(count);
-            // On the left half, reverse the order so that it reads downwards, like the list of
-            // answers.
-            let rank = if base.cos() < -0.01 { count - 1 - rank } else { rank };
-            let angle = base + gap.min(room) * (as_f64(rank) - (as_f64(count) - 1.0) / 2.0);
-            polar(frame, (radius, angle), r, seat.1)
-        })
-        .collect();
-    keep_unassigned(frame, nodes, positions)
+    Some(grid.layout(seats))
 }
 
-/// Keeps the nodes without a shard where they were before any slots were assigned, if there is
-/// room.
-fn keep_unassigned(
-    frame: &Frame,
-    nodes: &[(Option<u8>, Circle)],
-    mut positions: Vec<Position>,
-) -> Vec<Position> {
-    if !alternates(nodes.len()) || nodes.iter().all(|(shard, _)| shard.is_some()) {
-        return positions;
+/// Splits the groups into rows of at most `length` servers.
+fn split(groups: &Groups, length: usize) -> Vec<&[HostIdx]> {
+    let shards = groups.shards.iter().flat_map(|shard| shard.chunks(length));
+    let mut rows: Vec<&[HostIdx]> = shards.chain(groups.lone.chunks(length)).collect();
+    rows.resize(rows.len().max(groups.shards.len()), &[]);
+    rows
+}
+
+/// A row for each shard. If the rows would be too low, they form several blocks side by side.
+fn rows(frame: &Frame, groups: &Groups) -> Layout {
+    let room = frame.servers;
+    let longest = groups.shards.iter().map(Vec::len).max().unwrap_or(1).max(1);
+    let cell = |length: usize, blocks: usize, rows: usize| {
+        (room.width / as_f64(length * blocks), room.height / as_f64(rows.div_ceil(blocks)))
+    };
+    let (mut length, mut blocks, mut best) = (longest, 1, 0.0);
+    for tried_length in (1..=longest).rev() {
+        let count = split(groups, tried_length).len();
+        for tried_blocks in 1..=count {
+            let (width, height) = cell(tried_length, tried_blocks, count);
+            // Larger servers than this are not worth another block, or a shard in two rows.
+            let enough =
+                if tried_length == longest { (frame.master * 0.62).max(22.0) } else { 19.0 };
+            let score = (width.min(height) / SPACING).min(enough);
+            if score > best {
+                (length, blocks, best) = (tried_length, tried_blocks, score);
+            }
+        }
     }
-    let before = unassigned_positions(frame, nodes);
-    let pick = |n: usize| if nodes[n].0.is_none() { before[n] } else { positions[n] };
-    let after: Vec<Position> = (0..nodes.len()).map(pick).collect();
-    let touches = |a: &Position, b: &Position| (a.x - b.x).hypot(a.y - b.y) < a.r + b.r + 10.0;
-    let is_tight = after.iter().enumerate().any(|(n, a)| after[..n].iter().any(|b| touches(a, b)));
-    if !is_tight {
-        positions = after;
+    let rows = split(groups, length);
+    let per_block = rows.len().div_ceil(blocks);
+    let (width, height) = cell(length, blocks, rows.len());
+    let (width, height) = (width.min(frame.master * 5.4), height.min(frame.master * 3.2));
+    let used =
+        Rect::centred(room.centre(), (width * as_f64(length * blocks), height * as_f64(per_block)));
+    let places = rows.iter().enumerate().flat_map(|(n, row)| {
+        let y = used.y + height * (as_f64(n % per_block) + 0.5);
+        let columns = n / per_block * length..;
+        row.iter()
+            .zip(columns)
+            .map(move |(host, at)| (*host, (used.x + width * (as_f64(at) + 0.5), y)))
+    });
+    // Leave room for a label beside or below each server.
+    let label = frame.label_size();
+    let with_label = ((width - label * 8.0).max(height - label * 1.6) / 2.5).max(19.0);
+    let phone_length = longest.min(PHONE_COLUMNS);
+    let phone_rows = split(groups, phone_length).len().div_ceil(PHONE_COLUMNS / phone_length);
+    Layout {
+        places: places.collect(),
+        radius: (width.min(height) / SPACING).min(with_label).min(frame.master * 0.9),
+        has_rows: true,
+        // Two more rows are for the slots and the applications.
+        phone_height: as_f64(phone_rows + 2) * ROW_HEIGHT_MIN,
     }
-    positions
 }
-
-/// Whether future masters and future replicas alternate on the initial circle.
-const fn alternates(count: usize) -> bool {
-    count >= 6 && count.is_multiple_of(2)
-}
-
-/// Puts all nodes on one circle, while none owns slots. Future masters and replicas alternate, so
-/// that their paths do not cross later.
-fn unassigned_positions(frame: &Frame, nodes: &[(Option<u8>, Circle)]) -> Vec<Position> {
-    let (count, half) = (nodes.len(), nodes.len() / 2);
-    let alternates = alternates(count);
-    // Four nodes form a square instead of a diamond, which keeps their labels apart.
-    let turn = if count == 4 { -0.5 } else { 0.0 };
-    let scale = if is_crowded(count) { 0.62 } else { 1.0 };
-    (0..count)
-        .map(|n| {
-            let seat = match alternates {
-                true if n < half => 2 * n,
-                true => 2 * (n - half) + 1,
-                false => n,
-            };
-            let part = (as_f64(seat) + turn) / as_f64(count);
-            let angle = part * std::f64::consts::TAU - std::f64::consts::FRAC_PI_2;
-            polar(frame, (frame.outer * 0.76, angle), frame.master * scale, Circle::Outer)
-        })
-        .collect()
-}
-
-fn polar(frame: &Frame, (radius, angle): (f64, f64), r: f64, circle: Circle) -> Position {
-    let (x, y) = (frame.centre.0 + radius * angle.cos(), frame.centre.1 + radius * angle.sin());
-    Position { x, y, r, angle, circle }
-}
-
-fn as_f64(n: usize) -> f64 {
-    f64::from(u32::try_from(n).unwrap_or(u32::MAX))
-}
-
-/// The gap between two applications.
-const APP_GAP: f64 = 12.0;
 
 /// The centre and width of application `n` out of `count`.
 #[must_use]
 pub fn app_position(frame: &Frame, n: usize, count: usize) -> (f64, f64) {
+    let (left, _, room, _) = frame.ruler;
+    let centre = if count > 1 { left + room / 2.0 } else { frame.centre.0 };
     let count = as_f64(count.max(1));
-    let width = frame.app_row.1.min((frame.ruler.2 - APP_GAP * (count - 1.0)) / count);
-    (frame.centre.0 + (as_f64(n) - (count - 1.0) / 2.0) * (width + APP_GAP), width)
+    let width = frame.app_row.1.min((room - 4.0 - APP_GAP * (count - 1.0)) / count);
+    (centre + (as_f64(n) - (count - 1.0) / 2.0) * (width + APP_GAP), width)
 }
 
 /// The x offset of a slot on a slot bar of this width.
 #[must_use]
 pub fn on_ruler(slot: u32, width: f64) -> f64 {
     f64::from(slot) / 16_384.0 * width
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    fn closest(positions: &[Position]) -> f64 {
-        let mut closest = f64::MAX;
-        for (i, a) in positions.iter().enumerate() {
-            for b in &positions[..i] {
-                closest = closest.min((a.x - b.x).hypot(a.y - b.y) - a.r - b.r);
-            }
-        }
-        closest
-    }
-
-    /// No glyph touches another, on any stage, in a cluster of up to 200 servers.
-    #[test]
-    fn glyphs_do_not_touch() {
-        for (frame, most) in [(&DESKTOP, 50_u8), (&LAB, 50), (&PHONE, 4), (&PROJECTOR, 4)] {
-            for shards in 1..=most {
-                for replicas in 1..=if most > 4 { 3 } else { 2 } {
-                    let mut nodes: Vec<_> = (0..shards).map(|s| (Some(s), Circle::Inner)).collect();
-                    for _ in 0..replicas {
-                        nodes.extend((0..shards).map(|s| (Some(s), Circle::Outer)));
-                    }
-                    let gap = closest(&positions(frame, &nodes));
-                    assert!(gap > 1.0, "{shards} shards, {replicas} replicas: {gap:.1}");
-                }
-            }
-        }
-    }
-
-    #[test]
-    fn unassigned_nodes_are_apart_and_inside_the_drawing() {
-        for frame in [&DESKTOP, &PHONE, &PROJECTOR] {
-            for count in 2..=8 {
-                let positions = positions(frame, &vec![(None, Circle::Outer); count]);
-                assert!(closest(&positions) > 10.0, "{count}");
-                let inside = |p: &Position| p.x > p.r && p.x + p.r < frame.size.0;
-                assert!(positions.iter().all(inside), "{count}");
-            }
-        }
-    }
-
-    #[test]
-    fn shard_a_is_at_twelve_o_clock_with_its_replica_behind_it() {
-        let positions = positions(&DESKTOP, &[(Some(0), Circle::Inner), (Some(0), Circle::Outer)]);
-        assert!(
-            (positions[0].x - DESKTOP.centre.0).abs() < 0.001 && positions[0].y < DESKTOP.centre.1
-        );
-        assert!(
-            (positions[1].x - DESKTOP.centre.0).abs() < 0.001 && positions[1].y < positions[0].y
-        );
-    }
-
-    /// A reader who assigns slots to a server is watching that server.
-    #[test]
-    fn assigning_slots_moves_no_other_node() {
-        for frame in [&DESKTOP, &PHONE, &PROJECTOR] {
-            let mut nodes = vec![(None, Circle::Outer); 6];
-            let before = positions(frame, &nodes);
-            for owner in 0..3_u8 {
-                nodes[usize::from(owner)] = (Some(owner), Circle::Inner);
-                let after = positions(frame, &nodes);
-                assert_eq!(after[3..], before[3..]);
-                assert_eq!(after[usize::from(owner) + 1..], before[usize::from(owner) + 1..]);
-            }
-        }
-    }
-
-    /// This matches the order in the list of answers.
-    #[test]
-    fn two_replicas_on_the_left_are_counted_from_above() {
-        let nodes = [
-            (Some(0), Circle::Inner),
-            (Some(1), Circle::Inner),
-            (Some(2), Circle::Inner),
-            (Some(2), Circle::Outer),
-            (Some(2), Circle::Outer),
-        ];
-        let positions = positions(&DESKTOP, &nodes);
-        assert!(positions[3].y < positions[4].y, "{positions:?}");
-    }
-
-    /// A server that joins and gets slots does not move the others.
-    #[test]
-    fn a_fourth_master_takes_the_reserved_sector() {
-        for frame in [&DESKTOP, &PHONE, &PROJECTOR] {
-            let frame = &Frame { min_sectors: 4, ..*frame };
-            let mut nodes: Vec<_> = (0..3).map(|s| (Some(s), Circle::Inner)).collect();
-            nodes.extend((0..3).map(|s| (Some(s), Circle::Outer)));
-            let six = positions(frame, &nodes);
-            nodes.push((None, Circle::Outer));
-            let joined = positions(frame, &nodes);
-            nodes[6] = (Some(3), Circle::Inner);
-            let owns = positions(frame, &nodes);
-            assert_eq!(six[..], joined[..6]);
-            assert_eq!(six[..], owns[..6]);
-            let angle = |positions: &[Position]| (positions[6].angle * 1000.0).round();
-            assert_eq!(angle(&joined), angle(&owns), "it moves inwards, not around");
-        }
-    }
 }

@@ -9,10 +9,16 @@ use slotscope_core::{
 };
 
 use super::id_of;
-use crate::source::{history::History, picture::Picture};
+use crate::source::{
+    history::{History, MarkKind},
+    picture::Picture,
+};
 
 /// How long a ballot stays on the stage after the election was won.
 const BALLOT_LINGERS_MS: u64 = 3000;
+
+/// How long the winner of an election is called the new master.
+const NEW_MASTER_MS: u64 = 60_000;
 
 /// Failure reports about a node: one segment for each voter.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -145,6 +151,22 @@ pub(super) fn wait(picture: &Picture, view: &Snapshot) -> Option<ElectionWait> {
     })
 }
 
+/// The time of the last event of this kind at `host`.
+fn last_mark(
+    picture: &Picture,
+    history: &History,
+    host: HostIdx,
+    kind: MarkKind,
+) -> Option<Instant> {
+    let mut past = history.marks().iter().rev().skip_while(|mark| mark.at > picture.now);
+    past.find(|mark| mark.kind == kind && mark.host == Some(host)).map(|mark| mark.at)
+}
+
+pub(super) fn was_just_elected(picture: &Picture, history: &History, host: HostIdx) -> bool {
+    last_mark(picture, history, host, MarkKind::Elected)
+        .is_some_and(|at| picture.now.ms_since(at) < NEW_MASTER_MS)
+}
+
 /// The last election of `host`, while it is recent.
 pub(super) fn ballot(
     picture: &Picture,
@@ -152,6 +174,13 @@ pub(super) fn ballot(
     electorate: &Electorate<'_>,
     host: HostIdx,
 ) -> Option<Ballot> {
+    // The marks are far fewer than the records, and most servers have never asked for votes.
+    let last_election = last_mark(picture, history, host, MarkKind::Election)?;
+    let timeout = picture.view(host).map_or(5000, |v| v.node_timeout_ms);
+    let election_ms = (timeout * 2).max(2000);
+    if picture.now.ms_since(last_election) > election_ms + BALLOT_LINGERS_MS {
+        return None;
+    }
     let past = history.until(picture.now);
     let asked = past.iter().rposition(|r| {
         r.host == Some(host) && matches!(r.what, What::Decided(Reason::VotesAsked { .. }))
@@ -200,10 +229,9 @@ pub(super) fn ballot(
             won = Some(record.at);
         }
     }
-    let timeout = picture.view(host).map_or(5000, |v| v.node_timeout_ms);
     let visible_until = match won {
         Some(at) => at.plus_ms(BALLOT_LINGERS_MS),
-        None => past[asked].at.plus_ms((timeout * 2).max(2000)),
+        None => past[asked].at.plus_ms(election_ms),
     };
     (picture.now < visible_until).then(|| Ballot {
         epoch: epoch.0,

@@ -10,7 +10,7 @@ use slotscope_core::{
     time::Instant,
 };
 
-use super::Scene;
+use super::{Scene, frame::APP_HALF_HEIGHT};
 use crate::source::history::{Hop, HopEnd};
 
 /// A flight is never shorter than this on the screen.
@@ -331,15 +331,20 @@ fn dot(
 /// overlap.
 fn path(scene: &Scene, from: Endpoint, to: Endpoint) -> Option<((f64, f64), (f64, f64))> {
     let end = |end: Endpoint| match end {
-        // From the middle of its upper edge.
+        // From the point of its upper edge that is nearest to the server.
         Endpoint::App(n) => {
-            let program = scene.apps.iter().find(|(of, ..)| *of == n);
-            program.map(|(_, x, _)| (*x, scene.frame_of(n).app_row.0 - 24.0, 2.0))
+            let (_, x, width) = scene.apps.iter().find(|(of, ..)| *of == n)?;
+            let ((Endpoint::Node(host), _) | (_, Endpoint::Node(host))) = (from, to) else {
+                return None;
+            };
+            let reach = (width / 2.0 - APP_HALF_HEIGHT).max(0.0);
+            let x = scene.node(host)?.position.x.clamp(x - reach, x + reach);
+            Some((x, scene.frame_of(n).app_row.0 - APP_HALF_HEIGHT, 2.0))
         }
-        Endpoint::Node(h) => scene.node(h).map(|n| {
-            let (dx, dy) = partition_offset(scene, h);
-            (n.position.x + dx, n.position.y + dy, n.position.r)
-        }),
+        Endpoint::Node(h) => scene
+            .node(h)
+            .filter(|n| n.is_shown())
+            .map(|n| (n.position.x, n.position.y, n.position.r)),
     };
     let ((x1, y1, r1), (x2, y2, r2)) = (end(from)?, end(to)?);
     if let Some(apart) = scene.two_machines.as_ref().filter(|apart| apart.has_machines)
@@ -359,33 +364,6 @@ fn path(scene: &Scene, from: Endpoint, to: Endpoint) -> Option<((f64, f64), (f64
         (x1 + ux * r1 + side_x, y1 + uy * r1 + side_y),
         (x2 - ux * r2 + side_x, y2 - uy * r2 + side_y),
     ))
-}
-
-/// The offset that moves a node away from a partition.
-#[must_use]
-pub fn partition_offset(scene: &Scene, host: HostIdx) -> (f64, f64) {
-    let side = scene.sides.get(usize::from(host.0)).copied().unwrap_or(0);
-    let Some(node) = scene.node(host).filter(|_| side > 0) else { return (0.0, 0.0) };
-    // A single isolated node is not moved, because it would overlap its own replica.
-    let alone = |side: &u8| scene.sides.iter().filter(|other| *other == side).count() == 1;
-    if scene.sides.iter().any(alone) {
-        return (0.0, 0.0);
-    }
-    let same_side: Vec<_> = scene
-        .nodes
-        .iter()
-        .zip(&scene.sides)
-        .filter(|(_, s)| **s == side)
-        .map(|(n, _)| n.position)
-        .collect();
-    let count = same_side.iter().map(|_| 1.0).sum::<f64>();
-    let x = same_side.iter().map(|p| p.x).sum::<f64>() / count - scene.frame.centre.0;
-    let y = same_side.iter().map(|p| p.y).sum::<f64>() / count - scene.frame.centre.1;
-    let length = x.hypot(y);
-    if length < 1.0 {
-        return (16.0 * node.position.angle.cos(), 16.0 * node.position.angle.sin());
-    }
-    (x / length * 16.0, y / length * 16.0)
 }
 
 /// The fraction of its path that a lost message travels.

@@ -4,12 +4,18 @@
 
 pub mod arc;
 pub mod diagram;
+pub mod frame;
+mod free_space;
+pub mod geometry;
+mod handover;
 pub mod layout;
 mod marks;
 pub mod message_animations;
 pub mod owners;
+mod partition_line;
 pub mod pen;
 pub mod reader_client;
+mod seating;
 pub mod sentinels;
 pub mod strip;
 pub mod two_machines;
@@ -20,11 +26,17 @@ use slotscope_core::{
     node::{Health, MasterLink, PeerView, Snapshot, majority},
     sim::HostIdx,
 };
+use slotscope_tutorial::Layer;
 
 use crate::source::{history::History, picture::Picture};
-pub use layout::{Circle, Frame, Position};
+pub use frame::{Device, Frame};
+pub use free_space::FreeSpace;
+pub use geometry::Rect;
+pub use handover::Handover;
+pub use layout::{Layout, Position};
 pub use marks::{Ballot, ElectionWait, Halo, VoteState};
 pub use owners::Segment;
+pub use partition_line::PartitionLine;
 pub use sentinels::SentinelSide;
 pub use two_machines::TwoMachines;
 pub use visible_layers::{CommandExchange, LayerData, Staging, parse_redirection};
@@ -74,8 +86,12 @@ pub struct NodeGlyph {
     pub position: Position,
     /// Whether the process is actually running, whatever other nodes believe.
     pub up: bool,
-    /// Whether the host was removed. It is not drawn then.
+    /// Whether the host was removed.
     pub is_removed: bool,
+    /// It took over from another master a short time ago.
+    pub is_new_master: bool,
+    /// It still claims slots that another master has taken over.
+    pub is_stale_master: bool,
     /// The process is stopped by a signal.
     pub frozen: bool,
     /// Its health, according to the other nodes.
@@ -96,6 +112,14 @@ pub struct NodeGlyph {
     pub wait: Option<ElectionWait>,
     /// Its replication, when it is a replica.
     pub repl: Option<ReplGlyph>,
+}
+
+impl NodeGlyph {
+    /// Whether it is drawn. Removed hosts are not, nor those that a lesson has not introduced.
+    #[must_use]
+    pub fn is_shown(&self) -> bool {
+        self.position.r > 0.0
+    }
 }
 
 /// The replication of one replica.
@@ -149,6 +173,8 @@ pub struct Scene {
     pub apps: Vec<(u16, f64, f64)>,
     /// The dimensions of the stage, or of the cluster's half in the sentinel layout.
     pub frame: Frame,
+    /// How the servers are arranged.
+    pub layout: Layout,
     /// The sentinel half, if there is one.
     pub sentinel_side: Option<SentinelSide>,
     /// The two-machine layout, if it is in use.
@@ -211,6 +237,7 @@ pub fn build(
     history: &History,
     viewpoint: Option<HostIdx>,
     frame: &Frame,
+    staging: &Staging,
 ) -> Scene {
     let viewpoint = viewpoint.filter(|e| picture.view(*e).is_some());
     let ruler = owners::segments(picture, viewpoint);
@@ -233,28 +260,14 @@ pub fn build(
     let role = |h: HostIdx| roles.get(usize::from(h.0)).copied().unwrap_or((Role::Empty, None));
     let voters: Vec<HostIdx> = picture.all_hosts().filter(|h| role(*h).0 == Role::Voter).collect();
     let majority = majority(voters.len());
-    let shards: Vec<(Option<u8>, Circle)> = picture
-        .present_hosts()
-        .map(|h| {
-            let circle = if role(h).0 == Role::Voter { Circle::Inner } else { Circle::Outer };
-            (picture.letter(h), circle)
-        })
-        .collect();
-    let mut seats = layout::positions(frame, &shards).into_iter();
-    // A removed host leaves no gap.
-    let nowhere = Position { x: -99.0, y: -99.0, r: 0.0, angle: 0.0, circle: Circle::Outer };
-    let places: Vec<Position> = picture
-        .hosts
-        .iter()
-        .map(|machine| if machine.gone { nowhere } else { seats.next().unwrap_or(nowhere) })
-        .collect();
+    let has_label = !picture.partition.is_empty() && staging.shows(&Layer::App);
+    let frame = &if has_label { frame.with_partition_label() } else { *frame };
     let highest = picture.epoch();
     let electorate = marks::Electorate { voters: &voters, majority };
     let nodes = picture
         .all_hosts()
         .zip(&picture.hosts)
-        .zip(&places)
-        .map(|((host, machine), place)| {
+        .map(|(host, machine)| {
             let view = picture.view(host);
             let (health, fail_views) = health(picture, viewpoint, &voters, host);
             let epoch = view.map(|v| v.current_epoch.0);
@@ -265,9 +278,13 @@ pub fn build(
                 role,
                 shard: picture.letter(host),
                 master,
-                position: *place,
+                position: Position::default(),
                 up: machine.up,
                 is_removed: machine.gone,
+                is_new_master: role == Role::Voter
+                    && marks::was_just_elected(picture, history, host),
+                is_stale_master: role == Role::Empty
+                    && view.is_some_and(|v| !v.myself().slots.is_empty()),
                 frozen: machine.frozen,
                 health,
                 fail_views,
@@ -281,7 +298,7 @@ pub fn build(
             }
         })
         .collect();
-    Scene {
+    let mut scene = Scene {
         nodes,
         served: ruler
             .iter()
@@ -300,7 +317,18 @@ pub fn build(
         frame: *frame,
         sentinel_side: None,
         two_machines: None,
+        layout: Layout::default(),
+    };
+    if sentinels::has_sentinels(picture) {
+        sentinels::arrange(&mut scene, picture, history);
+    } else {
+        scene.layout = layout::arrange(frame, &seating::groups(&scene, picture, staging));
     }
+    if let Some((ports, has_machines)) = staging.two_machines() {
+        two_machines::arrange(&mut scene, ports, has_machines);
+    }
+    seating::apply_layout(&mut scene, staging);
+    scene
 }
 
 impl Scene {
@@ -322,6 +350,7 @@ impl Scene {
             // Hide the state that only the other node knows.
             (node.up, node.frozen, node.refuses_clients, node.epoch) = (true, false, false, None);
             (node.ballot, node.wait, node.repl) = (None, None, None);
+            (node.is_new_master, node.is_stale_master) = (false, false);
         }
     }
 }
@@ -428,5 +457,7 @@ fn sides(picture: &Picture) -> Vec<u8> {
     sides
 }
 
+#[cfg(test)]
+mod layout_tests;
 #[cfg(test)]
 mod tests;

@@ -1,7 +1,7 @@
 //! The reader's client at the bottom of the stage, and the paths of its commands and replies.
 //! Servers do not forward commands, so no path leads from one server to another.
 
-use super::{CommandExchange, Frame, Scene, message_animations};
+use super::{CommandExchange, Device, Frame, Rect, Scene};
 
 /// The maximum number of commands that are drawn individually. More are only counted.
 pub const ARROWS_MAX: usize = 3;
@@ -22,15 +22,15 @@ pub struct Packet {
     pub is_reply: bool,
 }
 
-/// The box of the client: left, top, width, height.
+/// The box of the client.
 #[must_use]
-pub fn client_box(frame: &Frame, narrow: bool, is_projector: bool) -> (f64, f64, f64, f64) {
-    let (height, width, lift) = match (narrow, is_projector) {
-        (true, _) => (52.0, 340.0, 4.0),
-        (false, true) => (100.0, 480.0, 0.0),
-        (false, false) => (84.0, 360.0, 40.0),
+pub fn client_box(frame: &Frame) -> Rect {
+    let (width, height, lift) = match frame.device {
+        Device::Projector => (480.0, 76.0, 4.0),
+        Device::Desk if frame.is_tall() => (360.0, 76.0, 24.0),
+        Device::Desk | Device::Phone => (340.0, 52.0, 4.0),
     };
-    (frame.centre.0 - width / 2.0, frame.app_row.0 + 24.0 - height - lift, width, height)
+    Rect::new((frame.centre.0 - width / 2.0, frame.size.1 - height - lift), (width, height))
 }
 
 /// The x coordinate at which a command leaves the client for a server at `x`.
@@ -43,18 +43,16 @@ pub fn exit_x((left, width): (f64, f64), x: f64) -> f64 {
 #[must_use]
 pub fn packet_at(
     scene: &Scene,
-    (left, top, width): (f64, f64, f64),
     (exchange, is_reply, progress): (&CommandExchange, bool, f64),
-    below: f64,
     is_busy: bool,
 ) -> Option<Packet> {
-    let node = scene.node(exchange.host)?;
-    let (dx, dy) = message_animations::partition_offset(scene, exchange.host);
-    let (x, y) = (node.position.x + dx, node.position.y + dy);
+    let node = scene.node(exchange.host).filter(|node| node.is_shown())?;
+    let Rect { x: left, y: top, width, .. } = client_box(&scene.frame);
+    let (x, y) = node.position.centre();
     let server_end = if is_busy {
         (x, y)
     } else {
-        (x + if is_reply { -SIDE_OFFSET } else { SIDE_OFFSET }, y + node.position.r + below)
+        (x + if is_reply { -SIDE_OFFSET } else { SIDE_OFFSET }, y + node.position.r + 8.0)
     };
     let client_x = if is_busy { left + width / 2.0 } else { exit_x((left, width), server_end.0) };
     // Ease in and out, so that the label can be read at both ends.

@@ -5,8 +5,6 @@
 //! are below their slots and above their replicas. The sentinels surround their master, and leave
 //! its path to the application free.
 
-use std::f64::consts::TAU;
-
 use slotscope_core::{
     explain::{Reason, SentinelStep},
     node::Health,
@@ -15,80 +13,17 @@ use slotscope_core::{
     time::Instant,
 };
 
-use super::{Ballot, Circle, Frame, Halo, NodeGlyph, Position, Role, Scene, VoteState};
+use super::{
+    Ballot, Frame, Halo, Layout, NodeGlyph, Rect, Role, Scene, VoteState,
+    frame::APP_HALF_HEIGHT,
+    geometry::{Point, as_f64},
+};
 use crate::source::{history::History, picture::Picture};
 
-/// The dimensions of both halves, in pixels of the whole drawing. On the left, `inner` and `outer`
-/// are the horizontal and vertical radius. On the right, they are the offsets of the upper and the
-/// lower row.
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub struct SplitLayout {
-    /// Servers and the sentinels that watch them.
-    pub sentinel: Frame,
-    /// The cluster.
-    pub cluster: Frame,
-}
-
-/// A desktop window.
-pub const DESKTOP: SplitLayout = pair(
-    Frame {
-        ruler: (8.0, 44.0, 416.0, 26.0),
-        centre: (216.0, 370.0),
-        inner: 168.0,
-        outer: 216.0,
-        app_row: (690.0, 416.0),
-        ..super::layout::DESKTOP
-    },
-    (448.0, 0.0),
-    (108.0, 108.0),
-);
-
-/// A phone: one system below the other.
-pub const PHONE: SplitLayout = pair(
-    Frame {
-        ruler: (20.0, 17.0, 350.0, 16.0),
-        centre: (195.0, 107.0),
-        inner: 162.0,
-        outer: 54.0,
-        master: 21.0,
-        replica: 19.0,
-        app_row: (184.0, 350.0),
-        ..super::layout::PHONE
-    },
-    (0.0, 214.0),
-    (42.0, 20.0),
-);
-
-/// A classroom projector.
-pub const PROJECTOR: SplitLayout = pair(
-    Frame {
-        ruler: (0.0, 44.0, 366.0, 34.0),
-        centre: (183.0, 366.0),
-        inner: 137.0,
-        outer: 210.0,
-        master: 42.0,
-        replica: 40.0,
-        app_row: (690.0, 366.0),
-        ..super::layout::PROJECTOR
-    },
-    (394.0, 0.0),
-    (105.0, 105.0),
-);
-
-/// Derives the cluster's half from the sentinel half, with an offset and its own row positions.
-const fn pair(watched: Frame, (x, y): (f64, f64), (inner, outer): (f64, f64)) -> SplitLayout {
-    let (left, top, width, height) = watched.ruler;
-    let cluster = Frame {
-        ruler: (left + x, top + y, width, height),
-        centre: (watched.centre.0 + x, watched.centre.1 + y),
-        app_row: (watched.app_row.0 + y, watched.app_row.1),
-        inner,
-        outer,
-        ..watched
-    };
-    SplitLayout { sentinel: watched, cluster }
-}
-
+/// On a narrower stage, one system is above the other.
+const SIDE_BY_SIDE_FROM: f64 = 520.0;
+/// The height that both systems need above each other.
+const STACKED_HEIGHT: f64 = 440.0;
 /// The shard colour of the monitored servers. No shard of a small cluster has it.
 const HUE: u8 = 4;
 /// A smaller sentinel glyph has no room for its label.
@@ -113,25 +48,48 @@ pub fn has_sentinels(picture: &Picture) -> bool {
     picture.hosts.iter().any(|host| matches!(host.runs, Runs::Sentinel { .. }))
 }
 
+/// The dimensions of the sentinels' half and of the cluster's.
+fn halves(whole: &Frame) -> [Frame; 2] {
+    let ((left, _, width, bar), height) = (whole.ruler, whole.size.1);
+    let (size, offset, bar) = if whole.size.0 < SIDE_BY_SIDE_FROM {
+        ((width, height / 2.0), (0.0, height / 2.0), 16.0)
+    } else {
+        ((width / 2.0 - 14.0, height), (width / 2.0 + 14.0, 0.0), bar)
+    };
+    [(0.0, 0.0), offset].map(|(x, y)| {
+        let half = Rect::new((left + x, y), size);
+        let ruler_top = y + whole.font_size * 1.4;
+        let (ceiling, floor) = (ruler_top + bar, half.bottom() - 2.0 * APP_HALF_HEIGHT - 8.0);
+        let servers = Rect::between((half.x, ceiling + 4.0), (half.right(), floor));
+        Frame {
+            ruler: (half.x, ruler_top, half.width, bar),
+            ceiling,
+            servers,
+            floor,
+            centre: servers.centre(),
+            master: whole.master.min(servers.width / 8.8).min(servers.height / 5.6),
+            app_row: (floor + APP_HALF_HEIGHT + 4.0, half.width),
+            ..*whole
+        }
+    })
+}
+
 /// Puts everything into its half.
-pub fn arrange(scene: &mut Scene, picture: &Picture, history: &History, frame: &Frame) {
+pub(super) fn arrange(scene: &mut Scene, picture: &Picture, history: &History) {
     let masters = picture.sentinels.iter().flatten().flat_map(|view| &view.masters);
     let newest = masters.max_by_key(|master| master.config_epoch);
     let master = newest.and_then(|master| picture.by_port(master.addr.port));
-    let right = scene.frame;
-    let columns =
-        scene.nodes.iter().filter_map(|node| node.shard).max().map_or(3, |n| n.max(2) + 1);
-    let (mut sentinels, mut replicas) = (0, 0);
+    let [ref frame, right] = halves(&scene.frame);
+    let mut places = in_columns(&right, scene, picture);
+    let (mut sentinels, mut servers) = (0, 0);
     let past = history.until(picture.now);
     for (node, host) in scene.nodes.iter_mut().zip(&picture.hosts) {
         match host.runs {
-            Runs::Stranger | Runs::Member | Runs::Known(_) => {
-                node.position = in_rows(&right, node, columns);
-            }
+            Runs::Stranger | Runs::Member | Runs::Known(_) => {}
             Runs::Sentinel { .. } => {
                 node.role = Role::Sentinel;
                 // From eight o'clock, clockwise: the first one is asked by the application.
-                node.position = around_master(frame, 4 + sentinels * 2, sentinel_radius(frame));
+                places.push((node.host, around_master(frame, 4 + sentinels * 2)));
                 node.ballot = ballot(picture, past, node.host);
                 sentinels += 1;
             }
@@ -141,25 +99,24 @@ pub fn arrange(scene: &mut Scene, picture: &Picture, history: &History, frame: &
                 if node.role != Role::Replica {
                     node.role = Role::Standalone;
                 }
-                if Some(node.host) == master {
-                    let (x, y) = frame.centre;
-                    node.position = Position {
-                        x,
-                        y,
-                        circle: Circle::Inner,
-                        ..around_master(frame, 0, frame.master)
-                    };
+                node.is_new_master = servers > 0 && Some(node.host) == master;
+                // After the first master: ten o'clock, two o'clock, and last six o'clock, which
+                // blocks the application's path.
+                let place = if servers == 0 {
+                    first_master(frame)
                 } else {
-                    // Ten o'clock, two o'clock, and last six o'clock, which blocks the
-                    // application's path.
-                    node.position = around_master(frame, 5 + replicas * 2, frame.replica);
-                    replicas += 1;
-                }
+                    around_master(frame, 3 + servers * 2)
+                };
+                places.push((node.host, place));
+                servers += 1;
                 (node.halo, node.health) = halo(picture, node.port);
                 node.fail_views = usize::from(node.health == Health::Fail);
             }
         }
     }
+    scene.frame = right;
+    let phone_height = if right.size.0 < SIDE_BY_SIDE_FROM { STACKED_HEIGHT } else { 0.0 };
+    scene.layout = Layout { places, radius: right.master, has_rows: false, phone_height };
     let (mut left, mut programs) = (Vec::new(), Vec::new());
     for (n, ..) in &scene.apps {
         if is_outside(picture, *n) { left.push(*n) } else { programs.push(*n) }
@@ -183,33 +140,45 @@ fn is_outside(picture: &Picture, app: u16) -> bool {
     host.is_some_and(|host| !host.runs.is_node())
 }
 
-/// Puts masters in the upper row, each below its slots, and all other nodes in the lower row.
-fn in_rows(frame: &Frame, node: &NodeGlyph, columns: u8) -> Position {
-    let (left, _, width, _) = frame.ruler;
-    let column = node.shard.unwrap_or(u8::try_from(node.host.0).unwrap_or(0) % columns);
-    let x = left + width * (f64::from(column) + 0.5) / f64::from(columns);
-    let (dy, r, circle) = match node.role {
-        Role::Voter => (-frame.inner, frame.master, Circle::Inner),
-        Role::Empty | Role::Replica | Role::Standalone | Role::Sentinel => {
-            (frame.outer, frame.replica, Circle::Outer)
-        }
-    };
-    let angle = dy.atan2(x - frame.centre.0);
-    Position { x, y: frame.centre.1 + dy, r, angle, circle }
+/// Gives each shard of the cluster a column below its slots.
+fn in_columns(frame: &Frame, scene: &Scene, picture: &Picture) -> Vec<(HostIdx, Point)> {
+    let members = scene.nodes.iter().zip(&picture.hosts).filter(|(_, host)| host.runs.is_node());
+    let mut nodes: Vec<&NodeGlyph> = members.map(|(node, _)| node).collect();
+    nodes.sort_by_key(|node| node.shard.unwrap_or(u8::MAX));
+    let columns: Vec<_> = nodes.chunk_by(|a, b| a.shard == b.shard).collect();
+    let rows = as_f64(columns.iter().map(|column| column.len()).max().unwrap_or(1));
+    let step = (frame.servers.height / rows).min(frame.master * 4.6);
+    let mut places = Vec::new();
+    for (n, column) in columns.iter().enumerate() {
+        let y = |row: usize| frame.centre.1 + step * (as_f64(row) - (rows - 1.0) / 2.0);
+        let x = column_x(frame, n, columns.len());
+        places.extend(column.iter().enumerate().map(|(row, node)| (node.host, (x, y(row)))));
+    }
+    places
 }
 
-/// One of six positions around the master, from twelve o'clock.
-fn around_master(frame: &Frame, seat: u32, r: f64) -> Position {
-    let angle = f64::from(seat % 6) / 6.0 * TAU - TAU / 4.0;
-    let (x, y) = (frame.inner * angle.cos(), frame.outer * angle.sin());
-    // Captions always go below the server.
-    let angle = TAU / 4.0;
-    Position { x: frame.centre.0 + x, y: frame.centre.1 + y, r, angle, circle: Circle::Outer }
+fn column_x(frame: &Frame, n: usize, count: usize) -> f64 {
+    frame.servers.x + frame.servers.width * (as_f64(n) + 0.5) / as_f64(count)
+}
+
+/// The vertical distance between the first master and the sentinel above it.
+fn orbit(frame: &Frame) -> f64 {
+    ((frame.servers.height - frame.master * 2.0) / 1.5).min(frame.master * 4.6)
+}
+
+fn first_master(frame: &Frame) -> Point {
+    (column_x(frame, 1, 3), frame.centre.1.max(frame.servers.y + frame.master + orbit(frame)))
+}
+
+/// One of six places around the first master, clockwise from twelve o'clock.
+fn around_master(frame: &Frame, seat: usize) -> Point {
+    let (column, down) = [(1, -1.0), (2, -0.5), (2, 0.5), (1, 1.0), (0, 0.5), (0, -0.5)][seat % 6];
+    (column_x(frame, column, 3), first_master(frame).1 + down * orbit(frame))
 }
 
 /// Half the height of a sentinel's glyph, which must fit a five-digit port.
-const fn sentinel_radius(frame: &Frame) -> f64 {
-    if frame.master < SENTINEL_RADIUS_MIN / 0.7 { SENTINEL_RADIUS_MIN } else { frame.master * 0.7 }
+pub(super) fn sentinel_radius(master_radius: f64) -> f64 {
+    (master_radius * 0.7).max(SENTINEL_RADIUS_MIN)
 }
 
 /// The sentinels that consider a server down (SDOWN). The ring closes at ODOWN.
@@ -296,6 +265,7 @@ mod tests {
     };
 
     use super::*;
+    use crate::scene::{Device, Staging, layout_tests::frames};
     use crate::source::sim::{Sim, lab_plan};
 
     /// A cluster, and a master with two replicas that three sentinels monitor.
@@ -315,54 +285,55 @@ mod tests {
         Sim::new(plan).unwrap()
     }
 
-    fn at(sim: &mut Sim, ms: u64, pair: &SplitLayout) -> Scene {
+    fn at(sim: &mut Sim, ms: u64, frame: &Frame) -> Scene {
         sim.advance(Instant::from_millis(ms), || true);
         let picture = sim.picture();
-        let mut scene = super::super::build(&picture, sim.history(), None, &pair.cluster);
-        arrange(&mut scene, &picture, sim.history(), &pair.sentinel);
-        scene
+        super::super::build(&picture, sim.history(), None, frame, &Staging::default())
     }
 
     /// No glyphs overlap in any layout. Sentinel glyphs are wider than high.
     #[test]
     fn both_halves_have_room() {
         let mut sim = both();
-        for pair in [&DESKTOP, &PHONE, &PROJECTOR] {
-            let scene = at(&mut sim, 5000, pair);
+        let phone = Frame::new(Device::Phone, Some((390, 440)), &Staging::default());
+        for frame in
+            frames().iter().filter(|frame| frame.size.0 >= SIDE_BY_SIDE_FROM).chain([&phone])
+        {
+            let scene = at(&mut sim, 5000, frame);
             let half = |node: &NodeGlyph| match node.role {
                 Role::Sentinel => (node.position.r * 2.0, node.position.r),
                 _ => (node.position.r, node.position.r),
             };
             for (n, a) in scene.nodes.iter().enumerate() {
                 let (width, height) = half(a);
-                let size = pair.cluster.size;
+                let size = frame.size;
                 assert!(a.position.x - width >= 0.0 && a.position.x + width <= size.0, "{a:?}");
-                assert!(a.position.y + height < pair.cluster.app_row.0 - 18.0, "{a:?}");
+                assert!(a.position.y + height < frame.app_row.0 - 18.0, "{a:?}");
                 for b in &scene.nodes[..n] {
                     let (x, y) =
                         ((a.position.x - b.position.x).abs(), (a.position.y - b.position.y).abs());
                     let (other_width, other_height) = half(b);
                     let apart = x > width + other_width || y > height + other_height;
-                    assert!(apart, "{} and {} in {:?}", a.port, b.port, pair.cluster.size);
+                    assert!(apart, "{} and {} in {:?}", a.port, b.port, frame.size);
                 }
             }
         }
     }
 
-    /// A Sentinel failover uses the cluster's notation: a halo, a ballot, and then a new master in
-    /// the centre.
+    /// A Sentinel failover uses the cluster's notation: a halo, a ballot, and then a new master.
     #[test]
     fn a_sentinel_failover_uses_the_same_indicators() {
         let mut sim = both();
-        let scene = at(&mut sim, 8000, &DESKTOP);
+        let scene = at(&mut sim, 8000, &Frame::default());
         let centre = |scene: &Scene| scene.sentinel_side.as_ref().unwrap().master;
         assert_eq!(centre(&scene), Some(HostIdx(6)));
         let repl = scene.by_port(6380).unwrap().repl.unwrap();
         assert_eq!((repl.master, repl.link), (HostIdx(6), MasterLink::Up));
+        let before = scene.layout;
         sim.act(Action::Kill(HostIdx(6)));
         let (mut suspected, mut closed, mut votes) = (false, false, 0);
         for step in 1..160 {
-            let scene = at(&mut sim, 8000 + step * 50, &DESKTOP);
+            let scene = at(&mut sim, 8000 + step * 50, &Frame::default());
             if let Some(halo) = &scene.by_port(6379).unwrap().halo {
                 assert_eq!((halo.segments.len(), halo.needed), (3, 2));
                 suspected |= !halo.closed;
@@ -374,9 +345,10 @@ mod tests {
             votes = votes.max(ballots.map(|ballot| ballot.votes() + 1).max().unwrap_or(0));
         }
         assert!(suspected && closed && votes >= 2, "{suspected} {closed} {votes}");
-        let scene = at(&mut sim, 17_000, &DESKTOP);
+        let scene = at(&mut sim, 17_000, &Frame::default());
         let new = scene.node(centre(&scene).unwrap()).unwrap();
         assert!(new.port != 6379 && new.role == Role::Standalone && new.up, "{new:?}");
-        assert_eq!((new.position.x, new.position.y), DESKTOP.sentinel.centre);
+        assert!(new.is_new_master);
+        assert_eq!(scene.layout, before);
     }
 }

@@ -2,7 +2,7 @@
 
 use slotscope_core::{
     node::Health,
-    sim::{Action, HostIdx},
+    sim::{Action, HostIdx, Plan},
     time::Instant,
 };
 
@@ -11,16 +11,16 @@ use crate::source::sim::{Sim, lab_plan};
 
 fn at(sim: &mut Sim, seconds: u64) -> Scene {
     sim.advance(Instant::from_millis(seconds * 1000), || true);
-    build(&sim.picture(), sim.history(), None, &layout::DESKTOP)
+    build(&sim.picture(), sim.history(), None, &Frame::default(), &Staging::default())
 }
 
 #[test]
-fn masters_are_on_the_inner_circle_and_replicas_on_the_outer() {
+fn a_healthy_cluster_shows_roles_and_slots_but_no_indicator() {
     let mut sim = Sim::new(lab_plan(7)).unwrap();
     let scene = at(&mut sim, 3);
-    let inner: Vec<u16> =
-        scene.nodes.iter().filter(|n| n.position.circle == Circle::Inner).map(|n| n.port).collect();
-    assert_eq!(inner, [7000, 7001, 7002]);
+    let masters: Vec<u16> =
+        scene.nodes.iter().filter(|n| n.role == Role::Voter).map(|n| n.port).collect();
+    assert_eq!(masters, [7000, 7001, 7002]);
     let owners: Vec<_> = scene.ruler.iter().map(|s| (s.from, s.to, s.owner)).collect();
     assert_eq!(
         owners,
@@ -37,8 +37,7 @@ fn masters_are_on_the_inner_circle_and_replicas_on_the_outer() {
     );
 }
 
-/// The failover of lesson 9: a halo, a closed ring, a ballot, the winner on the inner circle, and
-/// the old master on the outer one.
+/// The failover of lesson 9: a halo, a closed ring, a ballot, and a new master.
 #[test]
 fn a_failover_shows_each_indicator() {
     let mut sim = Sim::new(lab_plan(7)).unwrap();
@@ -47,13 +46,14 @@ fn a_failover_shows_each_indicator() {
     let (mut reported, mut closed, mut waited, mut ballot, mut won) = (0, false, false, 0, false);
     for step in 0..400_u64 {
         sim.advance(Instant::from_millis(2000 + step * 50), || true);
-        let scene = build(&sim.picture(), sim.history(), None, &layout::DESKTOP);
+        let scene =
+            build(&sim.picture(), sim.history(), None, &Frame::default(), &Staging::default());
         let old = scene.by_port(7002).unwrap();
         assert!(!old.up);
         if let Some(halo) = &old.halo {
             assert_eq!((halo.segments.len(), halo.needed), (3, 2));
             // Once it is replaced, the winner is a voter as well.
-            if old.position.circle == Circle::Inner {
+            if old.role == Role::Voter {
                 reported = reported.max(halo.filled());
             }
             closed |= halo.closed;
@@ -68,8 +68,8 @@ fn a_failover_shows_each_indicator() {
     }
     assert_eq!((reported, closed, waited, ballot, won), (2, true, true, 2, true));
     let scene = at(&mut sim, 30);
-    assert_eq!(scene.by_port(7005).unwrap().position.circle, Circle::Inner);
-    assert_eq!(scene.by_port(7002).unwrap().position.circle, Circle::Outer);
+    let new: Vec<u16> = scene.nodes.iter().filter(|n| n.is_new_master).map(|n| n.port).collect();
+    assert_eq!(new, [7005]);
     assert_eq!(scene.ruler[2].owner, Some(HostIdx(5)));
     assert_eq!(scene.ruler[2].shard, Some(2));
     sim.act(Action::Restart(HostIdx(2)));
@@ -89,22 +89,39 @@ fn a_viewpoint_shows_only_the_knowledge_of_that_node() {
     sim.act(Action::Kill(HostIdx(2)));
     at(&mut sim, 3);
     let picture = sim.picture();
-    let dead = build(&picture, sim.history(), Some(HostIdx(0)), &layout::DESKTOP);
+    let dead =
+        build(&picture, sim.history(), Some(HostIdx(0)), &Frame::default(), &Staging::default());
     assert_eq!(dead.by_port(7002).unwrap().health, Health::Ok);
     assert_eq!(dead.viewpoint, Some(HostIdx(0)));
     // A dead node cannot be the viewpoint.
-    assert_eq!(build(&picture, sim.history(), Some(HostIdx(2)), &layout::DESKTOP).viewpoint, None);
+    assert_eq!(
+        build(&picture, sim.history(), Some(HostIdx(2)), &Frame::default(), &Staging::default())
+            .viewpoint,
+        None
+    );
 }
 
 #[test]
-fn a_partition_moves_its_sides_apart() {
-    let mut sim = Sim::new(lab_plan(7)).unwrap();
-    sim.act(Action::Partition(vec![vec![HostIdx(0), HostIdx(3)]]));
-    let scene = at(&mut sim, 1);
-    assert!(scene.is_partitioned());
-    assert_eq!(scene.sides, [1, 2, 2, 1, 2, 2]);
-    let (dx, dy) = message_animations::partition_offset(&scene, HostIdx(0));
-    assert!((dx.hypot(dy) - 16.0).abs() < 0.01 && dy < 0.0);
+fn no_server_moves_in_a_partition_or_when_rewinding() {
+    for (shards, replicas) in [(3, 1), (3, 2), (5, 1)] {
+        let mut sim = Sim::new(Plan::cluster(7, shards, replicas)).unwrap();
+        let places =
+            |scene: &Scene| scene.nodes.iter().map(|n| n.position.centre()).collect::<Vec<_>>();
+        let before = places(&at(&mut sim, 5));
+        sim.act(Action::Partition(vec![vec![HostIdx(1)]]));
+        let split = at(&mut sim, 35);
+        assert_eq!(split.sides[..3], [2, 1, 2]);
+        assert!(split.nodes[1].is_stale_master && split.nodes.iter().any(|n| n.is_new_master));
+        sim.act(Action::Heal);
+        let healed = at(&mut sim, 55);
+        assert_eq!(healed.nodes[1].role, Role::Replica);
+        sim.seek(Instant::from_millis(5500));
+        let rewound = at(&mut sim, 6);
+        assert!(rewound.nodes.iter().all(|n| !n.is_new_master && !n.is_stale_master));
+        for scene in [split, healed, rewound] {
+            assert_eq!(places(&scene), before);
+        }
+    }
 }
 
 /// A replica that cannot reach its master does not notice the restart, so their offsets cannot be

@@ -8,7 +8,7 @@ use slotscope_core::{
     time::Instant,
 };
 
-use super::{Circle, Frame, Position, Scene};
+use super::{Frame, Layout, Scene};
 
 /// Left, top, width, height.
 pub type Rect = (f64, f64, f64, f64);
@@ -106,16 +106,17 @@ pub fn payload_label(past: &[Record], pair: Ends, ends: Ends, sent_at: Instant) 
 pub fn arrange(scene: &mut Scene, (from, to): (u16, u16), has_machines: bool) {
     let hosts = (scene.by_port(from).map(|n| n.host), scene.by_port(to).map(|n| n.host));
     let (Some(from), Some(to)) = hosts else { return };
-    let frame = scene.frame;
+    let mut frame = scene.frame;
+    let room = frame.servers;
+    frame.master =
+        frame.master.min((room.height - frame.font_size * 5.0) / 2.4).min(frame.size.0 / 13.5);
+    frame.centre.1 = frame.centre.1.min(room.bottom() - frame.master * 1.4 - frame.font_size * 2.0);
     let (width, y) = (frame.size.0, frame.centre.1);
     let from = machine(&frame, from, |x, length| (x, length));
     let to = machine(&frame, to, |x, length| (width - x - length, length));
-    for (machine, x) in [(from, process_x(&frame)), (to, width - process_x(&frame))] {
-        if let Some(node) = scene.nodes.get_mut(usize::from(machine.host.0)) {
-            // Captions go below the server.
-            node.position = Position { x, y, r: frame.master, angle: 0.0, circle: Circle::Inner };
-        }
-    }
+    let places =
+        vec![(from.host, (process_x(&frame), y)), (to.host, (width - process_x(&frame), y))];
+    scene.layout = Layout { places, radius: frame.master, ..Layout::default() };
     scene.two_machines = Some(TwoMachines { from, to, has_machines });
 }
 
@@ -134,8 +135,8 @@ fn machine(frame: &Frame, host: HostIdx, side: impl Fn(f64, f64) -> (f64, f64)) 
         host,
         outline: place(
             side(left, inner + system + r * 0.2 - left),
-            r * 2.1,
-            r * 1.4 + frame.font_size * 1.9,
+            r + frame.font_size * 2.6,
+            r * 1.4 + frame.font_size * 2.0,
         ),
         system: place(side(inner, system), r * 0.85, r * 0.85),
     }
@@ -147,7 +148,7 @@ mod tests {
 
     use super::*;
     use crate::{
-        scene::layout::{DESKTOP, PHONE, PROJECTOR},
+        scene::{Staging, layout_tests::frames},
         source::sim::{Sim, lab_plan},
     };
 
@@ -156,17 +157,18 @@ mod tests {
     fn the_wire_has_room() {
         let mut sim = Sim::new(lab_plan(7)).unwrap();
         let picture = sim.picture();
-        for frame in [&DESKTOP, &PHONE, &PROJECTOR] {
-            let mut scene = super::super::build(&picture, sim.history(), None, frame);
+        for frame in &frames() {
+            let mut scene =
+                super::super::build(&picture, sim.history(), None, frame, &Staging::default());
             arrange(&mut scene, (7002, 7005), true);
             let machines = scene.two_machines.unwrap();
             let (left, right) = (machines.from.outline, machines.to.outline);
             let wire = right.0 - left.0 - left.2;
             assert!(left.0 >= 0.0 && wire > frame.size.0 * 0.1, "{wire}");
             assert!((right.0 + right.2 - (frame.size.0 - left.0)).abs() < 0.01);
-            assert!(left.1 > 0.0 && left.1 + left.3 < frame.app_row.0 - 60.0, "{left:?}");
+            assert!(left.1 > 0.0 && left.1 + left.3 < frame.floor + 1.0, "{left:?}");
             let outbox = machines.from.outbox();
-            assert!(outbox.0 > scene.by_port(7002).unwrap().position.x + frame.master);
+            assert!(outbox.0 > scene.layout.places[0].1.0 + scene.layout.radius);
         }
     }
 
@@ -178,7 +180,13 @@ mod tests {
         sim.act(Action::Command(HostIdx(2), ["SET", "foo", "v2"].map(String::from).to_vec()));
         sim.advance(Instant::from_millis(6500), || true);
         let picture = sim.picture();
-        let mut scene = super::super::build(&picture, sim.history(), None, &DESKTOP);
+        let mut scene = super::super::build(
+            &picture,
+            sim.history(),
+            None,
+            &Frame::default(),
+            &Staging::default(),
+        );
         arrange(&mut scene, (7002, 7005), true);
         let machines = scene.two_machines.unwrap();
         let past = sim.history().until(picture.now);

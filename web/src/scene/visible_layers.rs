@@ -8,7 +8,10 @@ use slotscope_core::{
 };
 use slotscope_tutorial::{Highlight, Layer, ReaderClient};
 
-use super::message_animations::{DotKind, is_foreground};
+use super::{
+    Handover,
+    message_animations::{DotKind, is_foreground},
+};
 use crate::source::{history::History, picture::Picture};
 
 /// The display options of the stage.
@@ -198,6 +201,8 @@ const fn is_lab_layer(layer: &Layer) -> bool {
         | Layer::Version
         | Layer::Shell
         | Layer::Waits
+        | Layer::Formula
+        | Layer::Countdown(_)
         | Layer::Believes(_)
         | Layer::Seats(_)
         | Layer::Room(_) => false,
@@ -213,6 +218,8 @@ pub struct LayerData {
     pub values: Vec<(HostIdx, String)>,
     /// The keys of the enlarged slot on each host that has any.
     pub keys: Vec<(HostIdx, Vec<String>)>,
+    /// The last change of the enlarged slot's owner.
+    pub handover: Option<Handover>,
     /// How often each server was started again.
     pub restarts: Vec<(HostIdx, u32)>,
 }
@@ -220,7 +227,13 @@ pub struct LayerData {
 impl LayerData {
     /// Collects the data for the layers of `staging`.
     #[must_use]
-    pub fn collect(staging: &Staging, picture: &Picture, history: &History, world: &World) -> Self {
+    pub fn collect(
+        staging: &Staging,
+        picture: &Picture,
+        history: &History,
+        world: &World,
+        previous: &Self,
+    ) -> Self {
         let exchanges = command_exchanges(history.until(picture.now), staging.since);
         let values = staging.key().map(|key| {
             let at_host = |host| {
@@ -249,7 +262,10 @@ impl LayerData {
             Vec::new()
         };
         let (values, keys) = (values.unwrap_or_default(), keys.unwrap_or_default());
-        Self { exchanges, values, keys, restarts }
+        let handover = staging.slot().and_then(Slot::new).and_then(|slot| {
+            Handover::find(slot, history.until(picture.now), world, previous.handover.as_ref())
+        });
+        Self { exchanges, values, keys, handover, restarts }
     }
 }
 

@@ -51,6 +51,8 @@ pub struct Picture {
     pub terminal: Terminal,
     /// The shard each machine belongs to: 0 is A.
     pub letters: Vec<Option<u8>>,
+    /// The shard of each machine at the start of the run, and whether it was that shard's master.
+    pub first_roles: Vec<(Option<u8>, bool)>,
 }
 
 impl Picture {
@@ -69,6 +71,8 @@ impl Picture {
         let ledgers = (0..world.apps()).filter_map(|n| world.ledger(n).cloned()).collect();
         let (partition, cuts) = world.walls();
         let mut config = world.plan().config.iter();
+        let letters = ShardLetters::from_plan(world.plan()).as_slice().to_vec();
+        let were_masters = world.plan().nodes.iter().map(|node| !node.slots.is_empty());
         Self {
             is_persistent: config.any(|(name, value)| name == "appendonly" && value == "yes"),
             now: world.now(),
@@ -90,7 +94,8 @@ impl Picture {
                 .collect(),
             disabled_guard: disabled_guard(world.plan()),
             terminal: world.terminal(),
-            letters: ShardLetters::from_plan(world.plan()).as_slice().to_vec(),
+            first_roles: letters.iter().copied().zip(were_masters).collect(),
+            letters,
         }
     }
 

@@ -40,10 +40,10 @@ pub(super) fn attach(cx: ViewContext<'_>, canvas: &NodeRef) -> Html {
     let is_lost = attached.connection == AttachState::Lost;
     html! {
         <>
-            <main class="text-column lab-column" data-testid="attach" data-state={state}>
-                <h1 class="views">{ t!(w, "attach-of", at = attached.cluster.report.through.as_str()) }</h1>
-                <div class="reading node" tabindex="0">
-                    <div class="whole">
+            <main class="text-column attach-column" data-testid="attach" data-state={state}>
+                <h1 class="attach-title">{ t!(w, "attach-of", at = attached.cluster.report.through.as_str()) }</h1>
+                <div class="attach-status" tabindex="0">
+                    <div>
                         { event_list(cx) }
                         { for headline(cx).filter(|_| !is_lost) }
                         <p class="say" data-testid="now" aria-live="polite">{ sentence(cx, &status_text(cx, is_lost)) }</p>
@@ -61,7 +61,7 @@ pub(super) fn attach(cx: ViewContext<'_>, canvas: &NodeRef) -> Html {
                     }
                 </div>
             </main>
-            { stage::stage(cx, canvas) }
+            <div class="workspace">{ stage::stage(cx, canvas) }</div>
         </>
     }
 }
@@ -144,7 +144,7 @@ fn event_list(cx: ViewContext<'_>) -> Html {
         }
     };
     let events = &cx.page.attached.cluster.report.news;
-    html! { <ol class="news live" aria-label={t!(cx.messages, "news")}>{ for events.iter().map(event) }</ol> }
+    html! { <ol class="attach-events" aria-label={t!(cx.messages, "news")}>{ for events.iter().map(event) }</ol> }
 }
 
 /// Renders a node's latest replies, grouped by command.

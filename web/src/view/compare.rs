@@ -60,27 +60,25 @@ pub(super) fn compare(
         }
     };
     html! {
-        <>
-            <main class="comparing" data-testid="comparing">
-                if let Some(rule) = rule {
-                    { rule_header(cx, right, rule) }
-                } else {
-                    <p class="say" data-testid="difference">{ describe_difference(cx, right, differences) }</p>
-                }
-                if beside.branches.current.id < cx.run.branches.current.id {
-                    { half(right, "here", other) }
-                    { half(cx, "there", canvas) }
-                } else {
-                    { half(cx, "here", canvas) }
-                    { half(right, "there", other) }
-                }
-                <div class="clock-row">
-                    { timeline::playback_controls(cx) }
-                    <button class="main quiet" data-testid="compare-end" onclick={cx.on(Msg::CompareBranch(None))}>{ t!(cx.messages, "compare-end") }</button>
-                </div>
-            </main>
-            { timeline::timeline(cx) }
-        </>
+        <main class="comparing" data-testid="comparing">
+            if let Some(rule) = rule {
+                { rule_header(cx, right, rule) }
+            } else {
+                <p class="say" data-testid="difference">{ describe_difference(cx, right, differences) }</p>
+            }
+            if beside.branches.current.id < cx.run.branches.current.id {
+                { half(right, "here", other) }
+                { half(cx, "there", canvas) }
+            } else {
+                { half(cx, "here", canvas) }
+                { half(right, "there", other) }
+            }
+            <div class="playback">
+                { timeline::playback_controls(cx) }
+                { timeline::timeline(cx) }
+                <button class="main quiet" data-testid="compare-end" onclick={cx.on(Msg::CompareBranch(None))}>{ t!(cx.messages, "compare-end") }</button>
+            </div>
+        </main>
     }
 }
 

@@ -23,7 +23,7 @@ pub(super) fn projector_screen(cx: ViewContext<'_>, canvas: &NodeRef) -> Html {
                 </div>
                 <div class="action-area">{ next_button(cx) }</div>
             </main>
-            { stage::stage(cx, canvas) }
+            <div class="workspace">{ stage::stage(cx, canvas) }</div>
             { timeline::timeline(cx) }
         </>
     }

@@ -47,7 +47,7 @@ pub(super) fn hero(cx: ViewContext<'_>, canvas: &NodeRef) -> Html {
                 </div>
                 { map::resume_card(cx) }
             </main>
-            { stage::stage(cx, canvas) }
+            <div class="workspace">{ stage::stage(cx, canvas) }</div>
         </>
     }
 }
@@ -65,8 +65,8 @@ pub(super) fn legend(cx: ViewContext<'_>) -> Html {
     let label = |(port, first, second)| {
         let at = &cx.run.scene.by_port(port)?.position;
         Some(html! {
-            <g class="hero-legend" transform={format!("translate({:.0} {:.0})", at.x + 120.0, at.y)}>
-                <path d={format!("M{:.0} 0H-14", at.r - 108.0)} />
+            <g class="hero-legend" transform={format!("translate({:.0} {:.0})", at.x + 96.0, at.y)}>
+                <path d={format!("M{:.0} 0H-14", at.r - 86.0)} />
                 <text y="-5">{ cx.messages.format(first, &[]) }</text>
                 <text y="18">{ cx.messages.format(second, &[]) }</text>
             </g>

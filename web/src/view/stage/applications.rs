@@ -1,69 +1,82 @@
-//! Draws the clients at the bottom of the stage: applications and their writes, the reader's client
-//! with its slot map and requests, or a transcript of typed commands.
+//! Draws the clients at the bottom of the stage: applications with their writes, and the reader's
+//! client with its slot map.
 
 use slotscope_core::sim::{ClientEvent, What};
 use slotscope_tutorial::{Highlight, Layer, ReaderClient};
 use yew::prelude::*;
 
-use super::{
-    super::{app::Event, console},
-    ViewContext, node_position, requests, slot_migration,
-};
+use super::{super::app::Event, ViewContext, slot_migration, text::Style};
 use crate::{
     model::{Msg, Route, Tab},
-    scene::{CommandExchange, NodeGlyph, Role, layout::on_ruler, reader_client},
+    scene::{
+        FreeSpace, NodeGlyph, Rect, Role, frame::APP_HALF_HEIGHT, layout::on_ruler, reader_client,
+    },
     t,
 };
 
-/// Half the height of an application's box.
-pub(super) const HALF_HEIGHT: f64 = 24.0;
 /// The number of writes that an application normally shows.
 const WRITES: usize = 100;
 /// The most writes shown, packed closer together so that lost writes are still visible when they
 /// are counted.
 const WRITES_MAX: usize = 400;
-/// The most commands shown in a transcript.
-const LINES_MAX: usize = 5;
-/// The most characters shown of a reply.
-const REPLY_CHARS_MAX: usize = 60;
+/// In less room, the writes cannot be told apart.
+const TICKS_WIDTH_MIN: f64 = 80.0;
 
 /// Draws the clients that the current route and layers call for.
-pub(super) fn clients(cx: ViewContext<'_>) -> Html {
-    let staging = &cx.page.staging;
-    let lab = matches!(cx.page.route, Route::Lab { .. });
+pub(super) fn clients(cx: ViewContext<'_>, space: &mut FreeSpace) -> Html {
+    let (scene, staging) = (&cx.run.scene, &cx.page.staging);
+    let only = [(0, scene.frame.centre.0, scene.frame.app_row.1)];
+    let (apps, draw): (&[_], DrawApplication) = match cx.page.route {
+        Route::Lab { .. } => (&scene.apps, lab_application),
+        _ if !staging.shows(&Layer::App) => (&[], application),
+        _ if scene.sentinel_side.is_some() => (&scene.apps, application),
+        _ if staging.shows(&Layer::Waits) => (&scene.apps, slot_migration::latency_bars),
+        _ if staging.has_room(Highlight::App) => (&only, application),
+        _ => (&[], application),
+    };
+    for (n, x, width) in apps {
+        space.take(Rect::centred(
+            (*x, scene.frame_of(*n).app_row.0),
+            (*width, 2.0 * APP_HALF_HEIGHT),
+        ));
+    }
+    if reader(cx).is_some() {
+        space.take(reader_client::client_box(&scene.frame));
+    }
     html! {
         <>
-            if lab {
-                { for cx.run.scene.apps.iter().map(|(n, x, width)| lab_application(cx, *n, *x, *width)) }
-            } else if staging.shows(&Layer::App) {
-                if cx.run.scene.sentinel_side.is_some() {
-                    { for cx.run.scene.apps.iter().map(|(n, x, width)| application(cx, *n, *x, *width)) }
-                } else if staging.shows(&Layer::Waits) {
-                    { for cx.run.scene.apps.iter().map(|(n, x, width)| slot_migration::latency_bars(cx, *n, *x, *width)) }
-                } else if staging.has_room(Highlight::App) {
-                    { application(cx, 0, cx.run.scene.frame.centre.0, cx.run.scene.frame.app_row.1) }
-                }
-            }
-            if let Some(you) = staging.client.as_ref().filter(|_| staging.shows(&Layer::You)) {
-                { client(cx, you) }
-            } else if !lab && !staging.shows(&Layer::App) && !staging.shows(&Layer::Shell) {
-                { transcript(cx, &cx.run.details.exchanges.iter().collect::<Vec<_>>(), transcript_bottom(cx)) }
-            }
+            <g>{ for apps.iter().map(|(n, x, width)| draw(cx, *n, *x, *width)) }</g>
+            { for reader(cx).map(|reader| client(cx, reader)) }
         </>
     }
 }
 
+/// Draws an application, given its number, centre and width.
+type DrawApplication = fn(ViewContext<'_>, u16, f64, f64) -> Html;
+
+/// The reader's client, if it is drawn. A phone has room for it or for other commands, but not both.
+pub(super) fn reader(cx: ViewContext<'_>) -> Option<&ReaderClient> {
+    let staging = &cx.page.staging;
+    let has_room = !cx.page.settings.narrow || staging.is_in_focus(Highlight::You);
+    staging.client.as_ref().filter(|_| staging.shows(&Layer::You) && has_room)
+}
+
 /// Draws lines from each application to the nodes that can serve it.
-pub(super) fn connections(cx: ViewContext<'_>, nodes: &[&NodeGlyph]) -> Html {
+pub(super) fn connections(
+    cx: ViewContext<'_>,
+    nodes: &[&NodeGlyph],
+    space: &mut FreeSpace,
+) -> Html {
+    // In rows, the lines would pass behind other servers.
+    if cx.run.scene.layout.has_rows {
+        return Html::default();
+    }
     let programs = cx.run.scene.apps.iter();
-    // With two applications, lines from their centers to the top node would pass behind the two
-    // lower nodes.
-    let is_near = cx.page.staging.layers.is_some() && cx.page.staging.shows(&Layer::Waits);
     let lines = programs.flat_map(|(app_index, x, width)| {
         // In a partition, applications belong to the first group.
         let stats = cx.run.picture.ledgers.get(usize::from(*app_index));
         let only = stats.and_then(|app| app.only);
-        let y = cx.run.scene.frame_of(*app_index).app_row.0 - HALF_HEIGHT;
+        let y = cx.run.scene.frame_of(*app_index).app_row.0 - APP_HALF_HEIGHT;
         let is_reachable = move |n: &&&NodeGlyph| {
             // In the Sentinel comparison, an application connects to the nodes in its own slot map.
             if cx.run.scene.sentinel_side.is_some() {
@@ -75,16 +88,19 @@ pub(super) fn connections(cx: ViewContext<'_>, nodes: &[&NodeGlyph]) -> Html {
                 let view = cx.run.picture.view(n.host);
                 view.is_some_and(|view| view.owner(slot).is_some_and(|owner| owner.id == view.id))
             };
-            n.role == Role::Voter
+            (n.role == Role::Voter || n.is_stale_master)
                 && sides.get(usize::from(n.host.0)).is_none_or(|side| *side <= 1)
                 && only.is_none_or(owns)
         };
         nodes.iter().filter(is_reachable).map(move |n| {
-            let (to_x, to_y) = node_position(cx, n);
-            let reach = if is_near { (width / 2.0 - HALF_HEIGHT / 2.0).max(0.0) } else { 0.0 };
-            let x = to_x.max(x - reach).min(x + reach);
-            html! { <path key={format!("{app_index}-{}", n.port)} class="wire" d={format!("M{x} {y}L{to_x:.1} {to_y:.1}")} /> }
+            let (to_x, to_y) = n.position.centre();
+            let reach = (width / 2.0 - APP_HALF_HEIGHT).max(0.0);
+            ((to_x.clamp(x - reach, x + reach), y), (to_x, to_y))
         })
+    });
+    let lines = lines.map(|(from, to)| {
+        space.avoid_line(from, to);
+        html! { <path class="wire" d={format!("M{:.1} {:.1}L{:.1} {:.1}", from.0, from.1, to.0, to.1)} /> }
     });
     html! { <g class={classes!(cx.page.staging.dim_class(Highlight::App))}>{ for lines }</g> }
 }
@@ -92,15 +108,13 @@ pub(super) fn connections(cx: ViewContext<'_>, nodes: &[&NodeGlyph]) -> Html {
 /// Draws an application in the lab: its name, slot map and error count. Its writes appear on the
 /// timeline.
 fn lab_application(cx: ViewContext<'_>, n: u16, x: f64, width: f64) -> Html {
-    let (page, w) = (cx.page, cx.messages);
+    let (frame, w) = (&cx.run.scene.frame, cx.messages);
     let Some(stats) = cx.run.picture.ledgers.get(usize::from(n)) else { return Html::default() };
     let (left, middle) = (x - width / 2.0, cx.run.scene.frame_of(n).app_row.0);
     let text = cx.run.scene.frame.font_size;
-    let (name, is_projector) = (
-        if n == 0 { t!(w, "application") } else { t!(w, "application-n", n = n + 1) },
-        page.settings.is_projected(),
-    );
-    let (inner_x, inner_width) = (left + 20.0, width - 40.0);
+    let name = if n == 0 { t!(w, "application") } else { t!(w, "application-n", n = n + 1) };
+    let padding = (width * 0.08).min(20.0);
+    let (inner_x, inner_width) = (left + padding, width - 2.0 * padding);
     let ranges = stats.map.iter().map(|(from, to, owner)| {
         let at = inner_x + on_ruler(u32::from(from.get()), inner_width);
         let range_width = on_ruler(u32::from(to.get()) - u32::from(from.get()) + 1, inner_width).max(1.0);
@@ -111,7 +125,10 @@ fn lab_application(cx: ViewContext<'_>, n: u16, x: f64, width: f64) -> Html {
         (0, errors) => (t!(w, "app-errors", n = errors), errors > 0),
         (lost, _) => (t!(w, "app-lost", n = lost), true),
     };
-    let height = if is_projector { 60.0 } else { 46.0 };
+    // Several applications side by side have room only for their numbers.
+    let fits = |name: &str| Style::Strong.width(frame, &format!("{name}  {count}")) < inner_width;
+    let name =
+        [name, format!("#{}", n + 1)].into_iter().find(|name| fits(name)).unwrap_or_default();
     // A click opens the Writes tab. Keyboard users select the tab directly.
     let open = cx.link.callback(|e: MouseEvent| {
         e.stop_propagation();
@@ -119,7 +136,7 @@ fn lab_application(cx: ViewContext<'_>, n: u16, x: f64, width: f64) -> Html {
     });
     html! {
         <g key={format!("program-{n}")} onclick={open} class={classes!("pressed", "app", stats.failing.then_some("failing"))} data-testid="application" data-errors={stats.errors.to_string()} data-lost={stats.lost.to_string()}>
-            <rect class="program" x={left.to_string()} y={(middle - 24.0).to_string()} width={width.to_string()} height={height.to_string()} rx="20" />
+            <rect class="program" x={left.to_string()} y={(middle - 24.0).to_string()} width={width.to_string()} height="48" rx="20" />
             <text class="name" x={inner_x.to_string()} y={(middle + text * 0.1).to_string()}>{ name }</text>
             <text class={classes!("count", bad.then_some("trouble"))} x={(inner_x + inner_width).to_string()} y={(middle + text * 0.1).to_string()} text-anchor="end">{ count }</text>
             <g aria-hidden="true">{ for ranges }</g>
@@ -132,20 +149,20 @@ fn application(cx: ViewContext<'_>, n: u16, x: f64, width: f64) -> Html {
     let (page, w) = (cx.page, cx.messages);
     let Some(stats) = cx.run.picture.ledgers.get(usize::from(n)) else { return Html::default() };
     let middle = cx.run.scene.frame_of(n).app_row.0;
-    let (left, half, is_half) =
-        (x - width / 2.0, HALF_HEIGHT, cx.run.scene.sentinel_side.is_some());
+    let (left, half) = (x - width / 2.0, APP_HALF_HEIGHT);
     let about_lost = page.staging.layers.is_some() && page.staging.shows(&Layer::Lost);
     let lost = about_lost && stats.lost > 0;
     let both = lost && stats.errors > 0 && !page.staging.sparse && width > 400.0;
-    // The ticks go between the name and the count, which are larger on a projector.
-    let is_projector = page.settings.is_projected();
-    let begins = if page.settings.narrow || is_half || is_projector { 0.35 } else { 0.29 };
-    let ends = match (both, is_projector) {
-        (true, _) => 0.6,
-        (false, true) => 0.67,
-        (false, false) => 0.73,
+    let errors = t!(w, "app-errors", n = stats.errors);
+    let count = match (lost, both) {
+        (false, _) => errors,
+        (true, false) => t!(w, "app-lost", n = stats.lost),
+        (true, true) => format!("{errors}{}{}", t!(w, "list"), t!(w, "app-lost", n = stats.lost)),
     };
-    let (from, to) = (left + width * begins, left + width * ends);
+    // The ticks go between the name and the count.
+    let frame = &cx.run.scene.frame;
+    let from = left + 28.0 + Style::Strong.width(frame, &t!(w, "application"));
+    let to = left + width - 28.0 - Style::Plain.width(frame, &count).max(frame.label_size() * 5.0);
     let past = cx.run.sim.history().until(cx.run.picture.now).iter().rev();
     let events = past.filter_map(|record| match &record.what {
         What::Client { client, event } if *client == n => Some(event),
@@ -168,8 +185,7 @@ fn application(cx: ViewContext<'_>, n: u16, x: f64, width: f64) -> Html {
     });
     let mut paths =
         [("write", String::new()), ("write error", String::new()), ("write lost", String::new())];
-    // The projector font leaves no room for ticks in a half-width box.
-    let capacity = match (is_projector && is_half, lost) {
+    let capacity = match (to - from < TICKS_WIDTH_MIN, lost) {
         (true, _) => 0,
         (false, true) => WRITES_MAX,
         (false, false) => WRITES,
@@ -185,12 +201,6 @@ fn application(cx: ViewContext<'_>, n: u16, x: f64, width: f64) -> Html {
             path.push_str(&format!("M{x:.1} {}v{}", middle - half, half * 2.0));
         }
     }
-    let errors = t!(w, "app-errors", n = stats.errors);
-    let count = match (lost, both) {
-        (false, _) => errors,
-        (true, false) => t!(w, "app-lost", n = stats.lost),
-        (true, true) => format!("{errors}{}{}", t!(w, "list"), t!(w, "app-lost", n = stats.lost)),
-    };
     let class = classes!(
         "app",
         stats.failing.then_some("failing"),
@@ -213,115 +223,12 @@ fn application(cx: ViewContext<'_>, n: u16, x: f64, width: f64) -> Html {
     }
 }
 
-/// Returns the baseline of the transcript's last line: as low as possible, so that a long
-/// transcript covers no node.
-fn transcript_bottom(cx: ViewContext<'_>) -> f64 {
-    let frame = &cx.run.scene.frame;
-    (frame.size.1 - frame.font_size * 0.4).min(frame.app_row.0 + frame.font_size * 1.4)
-}
-
-/// Draws a transcript of commands and replies, with the last line at `bottom`.
-fn transcript(cx: ViewContext<'_>, exchanges: &[&CommandExchange], bottom: f64) -> Html {
-    let frame = cx.run.scene.frame;
-    let x = frame.centre.0.to_string();
-    let row = frame.font_size * if cx.page.settings.is_projected() { 0.8 } else { 1.12 };
-    // A command that was sent to every node is shown once.
-    let servers = cx.run.scene.nodes.len();
-    let is_first = |at: usize| at == 0 || exchanges[at - 1].args != exchanges[at].args;
-    let to_all = |args: &[String]| {
-        servers > 1 && exchanges.iter().filter(|exchange| exchange.args == args).count() >= servers
-    };
-    let shown = (0..exchanges.len()).filter(|at| is_first(*at) || !to_all(&exchanges[*at].args));
-    let exchanges: Vec<&CommandExchange> = shown.map(|at| exchanges[at]).collect();
-    let first = exchanges.len().saturating_sub(if cx.page.staging.sparse { 3 } else { LINES_MAX });
-    let mut y = bottom;
-    let lines = exchanges[first..].iter().rev().map(|exchange| {
-        let command = format_command(cx, exchange);
-        let reply = exchange.answer.as_ref().map(|reply| truncate_reply(cx, reply, REPLY_CHARS_MAX));
-        let length = command.chars().count() + reply.as_ref().map_or(0, |a| a.chars().count());
-        // A long reply gets its own line.
-        let is_long = length > if cx.page.staging.sparse { 34 } else { 76 };
-        let at = if is_long { y - row } else { y };
-        y = at - row;
-        html! {
-            <text class="code transcript-line" x={x.clone()} y={at.to_string()} text-anchor="middle">
-                <tspan class="unit">
-                    if to_all(&exchange.args) { { t!(cx.messages, "to-all") } } else { { cx.run.picture.port(exchange.host) } }{ "> " }
-                </tspan>
-                { command }
-                if let Some(reply) = reply {
-                    if is_long {
-                        <tspan class="reply-text" x={x.clone()} dy={row.to_string()}>{ reply }</tspan>
-                    } else {
-                        <tspan class="reply-text" dx="10">{ reply }</tspan>
-                    }
-                }
-            </text>
-        }
-    });
-    html! { <g data-testid="typed">{ for lines.collect::<Vec<_>>().into_iter().rev() }</g> }
-}
-
-/// Formats a command as typed, with a short description in place of each node ID.
-pub(super) fn format_command(cx: ViewContext<'_>, exchange: &CommandExchange) -> String {
-    let word = |word: &String| {
-        let host = word.strip_prefix("@n").and_then(|n| n.parse().ok());
-        host.map_or_else(
-            || console::quote_arg(word),
-            |n| {
-                t!(
-                    cx.messages,
-                    "id-of",
-                    port = cx.run.picture.port(slotscope_core::sim::HostIdx(n)).to_string()
-                )
-            },
-        )
-    };
-    exchange.args.iter().map(word).collect::<Vec<_>>().join(" ")
-}
-
-/// Truncates a reply, keeping the start because an error's code comes first.
-pub(super) fn truncate_reply(cx: ViewContext<'_>, reply: &str, max_chars: usize) -> String {
-    let sparse = cx.page.staging.sparse;
-    let max_chars = if sparse { max_chars.min(34) } else { max_chars };
-    if reply.lines().count() > 1 {
-        return t!(cx.messages, "answer-lines");
-    }
-    let reply = reply.strip_prefix("(error) ").unwrap_or(reply);
-    // A small stage has no room for the host, and the port identifies the node.
-    if sparse && (reply.starts_with("MOVED ") || reply.starts_with("ASK ")) {
-        return reply.replace("127.0.0.1", "");
-    }
-    if reply.chars().count() <= max_chars {
-        return reply.into();
-    }
-    let mut prefix = String::new();
-    for word in reply.split(' ') {
-        if prefix.chars().count() + word.chars().count() > max_chars - 2 {
-            break;
-        }
-        prefix.push_str(word);
-        prefix.push(' ');
-    }
-    prefix + "…"
-}
-
-/// Draws the reader's client with its slot map and latest requests.
+/// Draws the reader's client with its slot map.
 fn client(cx: ViewContext<'_>, reader: &ReaderClient) -> Html {
     let (page, w) = (cx.page, cx.messages);
-    let frame = cx.run.scene.frame;
-    let exchanges = &cx.run.details.exchanges;
-    let narrow = page.settings.narrow;
-    let (admin_commands, client_commands): (Vec<&CommandExchange>, Vec<&CommandExchange>) =
-        exchanges.iter().partition(|exchange| exchange.is_admin());
-    // A phone has room for the client or the admin commands, but not both.
-    if narrow && !page.staging.is_in_focus(Highlight::You) {
-        return transcript(cx, &admin_commands, frame.app_row.0 + 14.0);
-    }
-    let (x, y, width, height) =
-        reader_client::client_box(&frame, narrow, page.settings.is_projected());
+    let Rect { x, y, width, height } = reader_client::client_box(&cx.run.scene.frame);
     let (map_x, map_width) = (x + 24.0, width - 48.0);
-    let (name_y, map_y) = if narrow { (y + 21.0, y + 30.0) } else { (y + 31.0, y + height - 38.0) };
+    let (name_y, map_y) = (y + height * 0.41, y + height * 0.58);
     let notes = reader.map.ranges().iter().map(|(from, to, owner)| {
         let left = map_x + on_ruler(u32::from(from.get()), map_width);
         let span = on_ruler(u32::from(to.get()) - u32::from(from.get()) + 1, map_width);
@@ -342,35 +249,11 @@ fn client(cx: ViewContext<'_>, reader: &ReaderClient) -> Html {
     };
     html! {
         <g class={classes!("you", page.staging.dim_class(Highlight::You))} data-testid="client" data-notes={reader.map.ranges().len().to_string()}>
-            { requests::requests(cx, &client_commands, (x, y, width)) }
-            if !page.staging.sparse && !admin_commands.is_empty() { { admin_transcript(cx, &admin_commands) } }
             <rect class="program" x={x.to_string()} y={y.to_string()} width={width.to_string()} height={height.to_string()} rx="20" />
             <text class="name" x={map_x.to_string()} y={name_y.to_string()}>{ t!(w, "your-program") }</text>
             <text class="small" x={(map_x + map_width).to_string()} y={name_y.to_string()} text-anchor="end">{ caption }</text>
             <rect class="notes" x={map_x.to_string()} y={map_y.to_string()} width={map_width.to_string()} height="12" rx="2" />
             { for notes.into_iter().map(|(_, piece)| piece) }
-        </g>
-    }
-}
-
-/// Draws admin commands below the slot ruler, apart from the client's requests.
-fn admin_transcript(cx: ViewContext<'_>, exchanges: &[&CommandExchange]) -> Html {
-    let frame = cx.run.scene.frame;
-    let (x, top) =
-        (frame.ruler.0 + frame.ruler.2, frame.ruler.1 + frame.ruler.3 + frame.font_size * 2.0);
-    let first = exchanges.len().saturating_sub(LINES_MAX);
-    let lines = (1_u32..).zip(&exchanges[first..]).map(|(row, exchange)| {
-        html! {
-            <text class="code transcript-line" x={x.to_string()} y={(top + f64::from(row) * frame.font_size * 1.12).to_string()} text-anchor="end">
-                <tspan class="unit">{ cx.run.picture.port(exchange.host) }{ "> " }</tspan>{ format_command(cx, exchange) }
-                if let Some(answer) = &exchange.answer { <tspan class="reply-text" dx="10">{ truncate_reply(cx, answer, REPLY_CHARS_MAX) }</tspan> }
-            </text>
-        }
-    });
-    html! {
-        <g data-testid="typed">
-            <text class="small" x={x.to_string()} y={top.to_string()} text-anchor="end">{ t!(cx.messages, "done-by") }</text>
-            { for lines }
         </g>
     }
 }

@@ -11,6 +11,7 @@ use yew::prelude::*;
 use super::{
     ViewContext,
     marks::{arc, outer_radius},
+    text::{Line, Style},
 };
 use crate::{
     i18n::format_seconds,
@@ -22,9 +23,8 @@ use crate::{
 const SHORT_ID_LEN: usize = 4;
 
 /// Returns the label lines that describe a node's own view.
-pub(super) fn label_lines(cx: ViewContext<'_>, n: &NodeGlyph) -> Vec<Html> {
+pub(super) fn label_lines(cx: ViewContext<'_>, n: &NodeGlyph) -> Vec<Line> {
     let (picture, staging, w) = (&cx.run.picture, &cx.page.staging, cx.messages);
-    let unit = |text: String| html! { <tspan class="unit">{ text }</tspan> };
     let mut lines = Vec::new();
     // A phone only has room for numbers. For masters, the failure ring already shows the same
     // flags.
@@ -40,8 +40,12 @@ pub(super) fn label_lines(cx: ViewContext<'_>, n: &NodeGlyph) -> Vec<Html> {
             let names: Vec<String> = peers.map(|peer| picture.name(peer.id)).collect();
             (!names.is_empty()).then(|| names.join(" "))
         };
-        lines.extend(peers_with(Health::Pfail).map(|ports| unit(t!(w, "suspects", ports = ports))));
-        lines.extend(peers_with(Health::Fail).map(|ports| unit(t!(w, "gave-up", ports = ports))));
+        lines.extend(
+            peers_with(Health::Pfail).map(|ports| Line::plain(t!(w, "suspects", ports = ports))),
+        );
+        lines.extend(
+            peers_with(Health::Fail).map(|ports| Line::plain(t!(w, "gave-up", ports = ports))),
+        );
     }
     if staging.shows(&Layer::Clocks)
         && staging.highlights.contains(&Highlight::Node(n.port))
@@ -50,31 +54,16 @@ pub(super) fn label_lines(cx: ViewContext<'_>, n: &NodeGlyph) -> Vec<Html> {
         let now = i64::try_from(picture.now.as_millis()).unwrap_or(0) + machine.clock_ahead_ms;
         let seconds = now.max(0) / 1000;
         let clock = format!("{}:{:02}:{:02}", seconds / 3600, seconds / 60 % 60, seconds % 60);
-        lines.push(html! { <tspan class="number">{ clock }</tspan> });
+        lines.push(Line::new(Style::Number, clock));
     }
     if let Some(epoch) = n.epoch.filter(|_| staging.shows(&Layer::Rounds)) {
-        lines.push(html! {
-            <>
-                if !narrow { <tspan class="unit">{ t!(w, "heard-of") }{ " " }</tspan> }
-                <tspan class="number">{ epoch }</tspan>
-            </>
-        });
+        lines.push(Line::plain(t!(w, "epoch")).then(Style::Number, epoch));
     }
     if staging.shows(&Layer::Initials)
         && let Some(id) = id_of(picture, n.host)
     {
         let initials = id.as_str()[..SHORT_ID_LEN].to_owned();
-        lines.push(html! { <tspan class="number">{ initials }{ "…" }</tspan> });
-    }
-    // On a projector, a fourth master would cover the word "not" in this label.
-    let is_tight = cx.page.settings.is_projected() && cx.run.scene.voters > 3;
-    if staging.shows(&Layer::Lids)
-        && !is_tight
-        && n.up
-        && n.refuses_clients
-        && n.role != Role::Replica
-    {
-        lines.push(unit(t!(w, "caption-lid")));
+        lines.push(Line::new(Style::Number, initials + "…"));
     }
     // Dimming alone could also mean "not highlighted", so add a label, unless the stage is small or
     // crowded.
@@ -82,10 +71,10 @@ pub(super) fn label_lines(cx: ViewContext<'_>, n: &NodeGlyph) -> Vec<Html> {
     if let Some(port) =
         staging.gossip_subject().filter(|_| has_room && n.up && !knows_gossip_subject(cx, n))
     {
-        lines.push(unit(t!(w, "knows-not", port = port.to_string())));
+        lines.push(Line::plain(t!(w, "knows-not", port = port.to_string())));
     }
     if is_inbound_cut(cx, n.host) {
-        lines.push(unit(t!(w, "deaf")));
+        lines.push(Line::plain(t!(w, "deaf")));
     }
     lines
 }
@@ -140,14 +129,15 @@ pub(super) fn is_unknown(cx: ViewContext<'_>, n: &NodeGlyph) -> bool {
 
 /// Returns label lines for the observer's mistaken view of `n`, if any, and the age of its last
 /// pong.
-pub(super) fn observer_labels(cx: ViewContext<'_>, n: &NodeGlyph) -> Option<Vec<Html>> {
+pub(super) fn observer_labels(cx: ViewContext<'_>, n: &NodeGlyph) -> Option<Vec<Line>> {
     let (picture, w) = (&cx.run.picture, cx.messages);
-    let unit = |text: String| html! { <tspan class="unit">{ text }</tspan> };
     // In a lesson, the text explains the observer's view.
     if !cx.page.route.shows_all() {
         return None;
     }
-    let Some(peer) = observer_entry(cx, n)? else { return Some(vec![unit(t!(w, "seen-not"))]) };
+    let Some(peer) = observer_entry(cx, n)? else {
+        return Some(vec![Line::plain(t!(w, "seen-not"))]);
+    };
     let is_replica = picture.view(n.host).map(|view| view.myself().is_replica);
     let is_running =
         picture.hosts.get(usize::from(n.host.0)).is_some_and(|host| host.up && !host.frozen);
@@ -159,9 +149,14 @@ pub(super) fn observer_labels(cx: ViewContext<'_>, n: &NodeGlyph) -> Option<Vec<
         _ if is_replica == Some(false) && peer.is_replica => Some(t!(w, "seen-replica")),
         _ => None,
     };
-    let mistake = mistake.map(|text| html! { <tspan class="trouble">{ text }</tspan> });
+    let mistake = mistake.map(|text| Line::new(Style::Alarm, text));
     let age = peer.pong_received.map(|at| format_seconds(picture.now.ms_since(at)));
     // A crowded stage only has room for the mistake.
     let age = age.filter(|_| !is_crowded(cx.run.scene.nodes.len()));
-    Some(mistake.into_iter().chain(age.map(|ago| unit(t!(w, "seen-ago", seconds = ago)))).collect())
+    Some(
+        mistake
+            .into_iter()
+            .chain(age.map(|ago| Line::plain(t!(w, "seen-ago", seconds = ago))))
+            .collect(),
+    )
 }

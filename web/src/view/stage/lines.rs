@@ -1,13 +1,12 @@
-//! Draws cluster bus links, replication links, cut links and partition boundaries.
+//! Draws cluster bus links, replication links and cut links.
 
 use slotscope_core::{node::MasterLink, sim::HostIdx};
 use slotscope_tutorial::{Highlight, Layer};
 use yew::prelude::*;
 
-use super::{ViewContext, beliefs, find_marker_position, link_midpoint, node_position};
+use super::{MARKER_RADIUS, ViewContext, beliefs, find_marker_position, link_midpoint};
 use crate::{
-    model::{Side, Tool},
-    scene::{NodeGlyph, arc, id_of},
+    scene::{FreeSpace, NodeGlyph, Rect, arc, id_of},
     t,
 };
 
@@ -34,8 +33,8 @@ pub(super) fn bus_links(cx: ViewContext<'_>, nodes: &[&NodeGlyph]) -> Vec<Html> 
                 lines.push(line(
                     "bus-line",
                     format!("{}-{}", a.port, b.port),
-                    node_position(cx, a),
-                    node_position(cx, b),
+                    a.position.centre(),
+                    b.position.centre(),
                 ));
             }
         }
@@ -53,8 +52,12 @@ fn line(class: &'static str, key: String, from: (f64, f64), to: (f64, f64)) -> H
 }
 
 /// Draws the replication link from a replica's master to the replica.
-pub(super) fn replication_link(cx: ViewContext<'_>, node: &NodeGlyph) -> Option<Html> {
-    let master = cx.run.scene.node(node.master?)?;
+pub(super) fn replication_link(
+    cx: ViewContext<'_>,
+    node: &NodeGlyph,
+    space: &mut FreeSpace,
+) -> Option<Html> {
+    let master = cx.run.scene.node(node.master?).filter(|master| master.is_shown())?;
     let side = |of: &NodeGlyph| cx.run.scene.sides.get(usize::from(of.host.0));
     let class = match node.repl.map(|r| r.link) {
         // A partition breaks the link before either node notices.
@@ -63,23 +66,49 @@ pub(super) fn replication_link(cx: ViewContext<'_>, node: &NodeGlyph) -> Option<
         Some(MasterLink::Syncing) => "link syncing",
         Some(MasterLink::Down(_) | MasterLink::None) | None => "link down",
     };
+    let (from, to) = (master.position.centre(), node.position.centre());
+    let bypass = bypass(cx, master, node);
+    if bypass.is_none() {
+        space.avoid_line(from, to);
+    }
     let tone = cx.page.staging.dim_class(Highlight::Node(node.port));
     Some(html! {
         <g key={format!("link-{}", node.port)} class={classes!(ViewContext::shard_class(node.shard), tone)}>
-            { line(class, node.port.to_string(), node_position(cx, master), node_position(cx, node)) }
+            if let Some(d) = bypass { <path {class} {d} /> } else { { line(class, node.port.to_string(), from, to) } }
         </g>
+    })
+}
+
+/// The path of a link that passes above the servers between its ends, if there are any in its row.
+fn bypass(cx: ViewContext<'_>, a: &NodeGlyph, b: &NodeGlyph) -> Option<String> {
+    let (layout, y) = (&cx.run.scene.layout, a.position.y);
+    let (left, right) = (a.position.x.min(b.position.x), a.position.x.max(b.position.x));
+    let is_blocked = y == b.position.y
+        && layout.places.iter().any(|(_, at)| at.1 == y && left < at.0 && at.0 < right);
+    let (lane, bend) = (y - layout.radius * 1.16, layout.radius * 0.9);
+    is_blocked.then(|| {
+        let [up, from, to, down] = [left + bend, left + 2.0 * bend, right - 2.0 * bend, right - bend];
+        format!("M{left:.1} {y:.1}Q{up:.1} {lane:.1} {from:.1} {lane:.1}H{to:.1}Q{down:.1} {lane:.1} {right:.1} {y:.1}")
     })
 }
 
 /// Draws the cut from `a` to `b`. Returns the line, layered below the nodes, and the scissors icon,
 /// layered above them.
-pub(super) fn cut_link(s: ViewContext<'_>, a: HostIdx, b: HostIdx) -> Option<(Html, Html)> {
+pub(super) fn cut_link(
+    s: ViewContext<'_>,
+    a: HostIdx,
+    b: HostIdx,
+    space: &mut FreeSpace,
+) -> Option<(Html, Html)> {
     // A two-way cut gets a single marker.
     let both = s.run.scene.cuts.contains(&(b, a));
     if both && a > b {
         return None;
     }
     let (a, b) = (s.run.scene.node(a)?, s.run.scene.node(b)?);
+    if !a.is_shown() || !b.is_shown() {
+        return None;
+    }
     // A node with all inbound links cut gets one label instead of a marker on every link.
     if beliefs::is_inbound_cut(s, b.host) || (both && beliefs::is_inbound_cut(s, a.host)) {
         return None;
@@ -92,19 +121,20 @@ pub(super) fn cut_link(s: ViewContext<'_>, a: HostIdx, b: HostIdx) -> Option<(Ht
     let is_replication = a.master == Some(b.host) || b.master == Some(a.host);
     let has_lines = s.page.staging.layers.is_some() && s.page.staging.shows(&Layer::Bus);
     let needs_line = !is_replication && (both || !has_lines);
-    let ((x1, y1), (x2, y2)) = (node_position(s, a), node_position(s, b));
+    let ((x1, y1), (x2, y2)) = (a.position.centre(), b.position.centre());
     let (dx, dy) = (x2 - x1, y2 - y1);
     // Curve around any third node, or the link would appear to end there.
     let detour = arc::detour(&s.run.scene, a, b).filter(|_| needs_line);
     let (d, (x, y)) = detour.unwrap_or_else(|| {
-        let mark = if is_replication {
-            link_midpoint(s, a, b)
+        let mark = if is_replication && bypass(s, a, b).is_none() {
+            link_midpoint(a, b)
         } else {
             find_marker_position(s, a, b, &[])
         };
         (format!("M{x1:.1} {y1:.1}L{x2:.1} {y2:.1}"), mark)
     });
     let line = html! { if needs_line { <path class={if both { "bus-line off" } else { "bus-line" }} {d} /> } };
+    space.take(Rect::centred((x, y), (MARKER_RADIUS * 1.5, MARKER_RADIUS * 1.5)));
     let place = format!("translate({x:.1} {y:.1})");
     let scissors = html! {
         <g key={format!("cut-{}-{}", a.port, b.port)} data-testid="cut">
@@ -120,81 +150,4 @@ pub(super) fn cut_link(s: ViewContext<'_>, a: HostIdx, b: HostIdx) -> Option<(Ht
         </g>
     };
     Some((line, scissors))
-}
-
-/// Draws a partition as a band around every group but the first. A lesson can outline a group
-/// before the partition starts.
-pub(super) fn partition_boundaries(cx: ViewContext<'_>) -> Html {
-    let (scene, staging) = (&cx.run.scene, &cx.page.staging);
-    let chosen: Option<Vec<u8>> = match &cx.run.tool {
-        Tool::Partition(sides) => {
-            Some(sides.iter().map(|side| if *side == Side::Far { 2 } else { 1 }).collect())
-        }
-        Tool::None | Tool::Link(_) | Tool::PickNode(_) => None,
-    };
-    let is_partitioned = scene.sides.iter().any(|side| *side > 0);
-    let planned = staging.room().filter(|_| chosen.is_none() && !is_partitioned).map(|ports| {
-        let side = |node: &NodeGlyph| if ports.contains(&node.port) { 1 } else { 2 };
-        scene.nodes.iter().map(side).collect::<Vec<u8>>()
-    });
-    let class = if chosen.is_some() || planned.is_some() {
-        "partition-outline planned"
-    } else {
-        "partition-outline"
-    };
-    let sides = chosen.as_ref().or(planned.as_ref()).unwrap_or(&scene.sides);
-    let mut groups: Vec<u8> = sides.iter().copied().filter(|side| *side > 1).collect();
-    groups.sort_unstable();
-    groups.dedup();
-    // In a lesson, outline the application's group instead if it is the smaller one.
-    let count = |group: u8| sides.iter().filter(|side| **side == group).count();
-    let in_lesson = chosen.is_none() && staging.layers.is_some();
-    if in_lesson && groups.len() == 1 && count(1) < count(groups[0]) {
-        groups = vec![1];
-    }
-    let boundaries = groups.iter().map(|group| {
-        let in_group = scene.nodes.iter().zip(sides).filter(|(_, side)| *side == group);
-        let mut members: Vec<&NodeGlyph> = in_group.map(|(node, _)| node).collect();
-        members.sort_by(|a, b| a.position.angle.total_cmp(&b.position.angle));
-        let with_app = *group == 1 && staging.shows(&Layer::App);
-        let (servers, program) = outline(cx, &members, with_app);
-        let layer = |class: &'static str| {
-            html! {
-                <g {class}>
-                    <path d={servers.clone()} />
-                    if let Some(d) = program.clone() { <path class="narrow" {d} /> }
-                </g>
-            }
-        };
-        html! {
-            <g {class} data-testid="wall" clip-path="url(#sheet)">
-                { layer("partition-edge") }{ layer("partition-band") }{ layer("partition-inside") }
-            </g>
-        }
-    });
-    html! { <>{ for boundaries }</> }
-}
-
-/// Returns an SVG path through the centers of a group's nodes and, if `with_app`, a second one that
-/// extends to the application.
-fn outline(
-    cx: ViewContext<'_>,
-    members: &[&NodeGlyph],
-    with_app: bool,
-) -> (String, Option<String>) {
-    let mut servers = String::new();
-    for (n, node) in members.iter().enumerate() {
-        let (x, y) = node_position(cx, node);
-        servers.push_str(&format!("{}{x:.1} {y:.1}", if n == 0 { "M" } else { "L" }));
-    }
-    if members.len() == 1 {
-        servers.push_str("h0.1");
-    }
-    let program = with_app.then(|| {
-        let frame = &cx.run.scene.frame;
-        let ((x, y), half) =
-            ((frame.centre.0, frame.app_row.0), (frame.app_row.1 / 2.0 - 24.0).max(0.0));
-        format!("{servers}L{x} {y}ZM{} {y}H{}", x - half, x + half)
-    });
-    (servers, program)
 }

@@ -7,22 +7,22 @@ use yew::prelude::*;
 
 use super::{
     super::{app::Event, shard_letter},
-    ViewContext, beliefs, marks, node_position, sentinels,
+    ViewContext, beliefs, marks, node_labels, sentinels,
 };
 use crate::{
     i18n,
     model::{LessonMsg, Msg, Route, Side, Tool},
-    scene::{
-        NodeGlyph, Role,
-        layout::{is_crowded, is_too_small_for_label},
-    },
+    scene::{NodeGlyph, Rect, Role, Scene, frame::FONT_SIZE_MIN},
     t,
 };
+
+/// The gap between a node and the outline of its machine.
+const MACHINE_MARGIN: f64 = 16.0;
 
 /// Draws a node and its decorations.
 pub(super) fn node(cx: ViewContext<'_>, n: &NodeGlyph) -> Html {
     let (page, staging) = (cx.page, &cx.page.staging);
-    let (x, y) = node_position(cx, n);
+    let (x, y) = n.position.centre();
     let selected = cx.run.selected == Some(n.host);
     let far = matches!(&cx.run.tool, Tool::Partition(sides)
         if sides.get(usize::from(n.host.0)) == Some(&Side::Far));
@@ -31,10 +31,14 @@ pub(super) fn node(cx: ViewContext<'_>, n: &NodeGlyph) -> Html {
     let in_lab = page.route.shows_all();
     let class = classes!(
         "node",
-        n.role.id(),
+        if n.is_stale_master { Role::Voter.id() } else { n.role.id() },
         if shows_owners { ViewContext::shard_class(n.shard) } else { "shard-none".into() },
         // A node without slots is only styled differently once other nodes own slots.
-        (n.role == Role::Empty && n.up && cx.run.scene.voters > 0 && shows_owners)
+        (n.role == Role::Empty
+            && !n.is_stale_master
+            && n.up
+            && cx.run.scene.voters > 0
+            && shows_owners)
             .then_some("apart"),
         (!n.up).then_some("dead"),
         n.frozen.then_some("frozen"),
@@ -44,15 +48,27 @@ pub(super) fn node(cx: ViewContext<'_>, n: &NodeGlyph) -> Html {
         unknown.then_some("unknown"),
         dim_class(cx, n),
         (staging.hovered == Some(n.port)).then_some("pointed"),
-        is_too_small_for_label(&n.position).then_some("nameless"),
+        (!n.position.fits_port()).then_some("nameless"),
     );
     let text = describe_node(cx, n);
-    let is_interactive = page.lesson.is_free() || page.route.shows_all();
-    let roving = is_interactive && cx.run.selected.map_or(n.host.0 == 0, |h| h == n.host);
+    // Where the arrow keys move between the servers, only one of them is a tab stop.
+    let has_arrow_keys = page.lesson.is_free() || in_lab;
+    let is_interactive = has_arrow_keys || cx.page.shows_terminal();
+    let shown = || cx.run.scene.nodes.iter().filter(|node| node.is_shown()).map(|node| node.host);
+    let tab_stop = shown().find(|host| cx.run.selected == Some(*host)).or_else(|| shown().next());
+    let is_tab_stop = !has_arrow_keys || tab_stop == Some(n.host);
     let (host, port) = (n.host, n.port);
     let onclick = cx.link.callback(move |e: MouseEvent| {
         e.stop_propagation();
         Event::Page(Msg::NodeClicked(host))
+    });
+    let onkeydown = cx.link.batch_callback(move |e: KeyboardEvent| {
+        // Where there are shortcuts, the space bar plays and pauses.
+        (e.key() == "Enter" || (e.key() == " " && !has_arrow_keys)).then(|| {
+            e.prevent_default();
+            e.stop_propagation();
+            Event::Page(Msg::NodeClicked(host))
+        })
     });
     let master = n.master.map(|m| cx.run.picture.port(m).to_string()).unwrap_or_default();
     let point = |port| cx.on(Msg::Lesson(LessonMsg::Hover(port)));
@@ -63,15 +79,16 @@ pub(super) fn node(cx: ViewContext<'_>, n: &NodeGlyph) -> Html {
             style={format!("transform:translate({x:.1}px,{y:.1}px)")}
             role={if is_interactive { "button" } else { "img" }}
             data-answers={page.quiz_answer_for(host).is_some().then_some("true")}
-            tabindex={is_interactive.then_some(if roving { "0" } else { "-1" })}
+            tabindex={is_interactive.then_some(if is_tab_stop { "0" } else { "-1" })}
             aria-pressed={is_interactive.then(|| selected.to_string())}
             {onclick}
-            onmouseenter={(!is_interactive).then(|| point(Some(port)))}
-            onmouseleave={(!is_interactive).then(|| point(None))}
+            {onkeydown}
+            onmouseenter={(!has_arrow_keys).then(|| point(Some(port)))}
+            onmouseleave={(!has_arrow_keys).then(|| point(None))}
             data-testid="node"
             data-node={port.to_string()}
             data-role={n.role.id()}
-            data-circle={n.position.circle.id()}
+            data-new-master={n.is_new_master.to_string()}
             data-master={master}
             data-shard={shard_letter(n.shard)}
             data-health={health_id(n.health)}
@@ -82,14 +99,43 @@ pub(super) fn node(cx: ViewContext<'_>, n: &NodeGlyph) -> Html {
             data-selected={selected.to_string()}
         >
             <title>{ text }</title>
-            <circle class="touch" r={(n.position.r + 10.0).max(24.0).to_string()} />
-            if staging.shows(&Layer::Machines) && cx.run.scene.two_machines.is_none() && (!n.up || is_subject(cx, n)) { { machine(cx, n) } }
+            <circle class="touch" r={(cx.run.scene.layout.radius * 1.3).to_string()} />
+            if has_machine(cx, n) { { machine(cx, n) } }
             { body(cx, n) }
             { names(cx, n, shows_owners) }
             if n.frozen { { pause_icon(n.position.r) } }
             { marks::marks(cx, n, selected) }
         </g>
     }
+}
+
+/// The rectangle around a node and its decorations.
+pub(super) fn extent(cx: ViewContext<'_>, n: &NodeGlyph) -> Rect {
+    let r =
+        if has_machine(cx, n) { n.position.r + MACHINE_MARGIN } else { marks::outer_radius(cx, n) };
+    let stretch = if n.role == Role::Sentinel { sentinels::EYE_ASPECT_RATIO } else { 1.0 };
+    let has_dial = n.wait.is_some() && cx.page.staging.shows(&Layer::Wait);
+    Rect::centred(n.position.centre(), (2.0 * r * stretch, 2.0 * r)).grown(if has_dial {
+        8.0
+    } else {
+        0.0
+    })
+}
+
+/// The font size of the ports, which shrinks with the servers.
+pub(super) fn port_size(scene: &Scene) -> f64 {
+    (scene.layout.radius * 0.54).floor().clamp(FONT_SIZE_MIN, scene.frame.font_size)
+}
+
+/// The font size of the shard letters.
+pub(super) fn letter_size(scene: &Scene) -> f64 {
+    (port_size(scene) * 0.7).ceil().max(FONT_SIZE_MIN)
+}
+
+fn has_machine(cx: ViewContext<'_>, n: &NodeGlyph) -> bool {
+    cx.page.staging.shows(&Layer::Machines)
+        && cx.run.scene.two_machines.is_none()
+        && (!n.up || is_subject(cx, n))
 }
 
 /// Draws the pause icon below the name of a frozen node.
@@ -137,11 +183,11 @@ fn body(cx: ViewContext<'_>, n: &NodeGlyph) -> Html {
 }
 
 /// Returns the class that dims a node that is not highlighted or, when the lesson follows gossip,
-/// has not received it yet.
-fn dim_class(cx: ViewContext<'_>, n: &NodeGlyph) -> Option<&'static str> {
+/// has not received it yet. A new master is never dimmed.
+pub(super) fn dim_class(cx: ViewContext<'_>, n: &NodeGlyph) -> Option<&'static str> {
     let staging = &cx.page.staging;
     if staging.gossip_subject().and_then(|port| cx.run.picture.by_port(port)).is_none() {
-        return staging.dim_class(Highlight::Node(n.port));
+        return staging.dim_class(Highlight::Node(n.port)).filter(|_| !(n.is_new_master && n.up));
     }
     (!beliefs::knows_gossip_subject(cx, n)).then_some("pale")
 }
@@ -156,7 +202,7 @@ fn is_subject(cx: ViewContext<'_>, n: &NodeGlyph) -> bool {
 fn machine(cx: ViewContext<'_>, n: &NodeGlyph) -> Html {
     // A power failure shows as a stopped process with a cut outbound link.
     let is_powered_off = !n.up && cx.run.scene.cuts.iter().any(|(from, _)| *from == n.host);
-    let half = n.position.r + 16.0;
+    let half = n.position.r + MACHINE_MARGIN;
     let text =
         if is_powered_off { t!(cx.messages, "machine-off") } else { t!(cx.messages, "machine-on") };
     html! {
@@ -168,9 +214,10 @@ fn machine(cx: ViewContext<'_>, n: &NodeGlyph) -> Html {
 }
 
 fn names(cx: ViewContext<'_>, n: &NodeGlyph, shows_owners: bool) -> Html {
-    let size = cx.run.scene.frame.font_size;
-    let is_crowd = is_crowded(cx.run.scene.nodes.len());
-    let is_lettered = shows_owners && !is_crowd && sentinels::shows_shard_letter(cx, n);
+    let size = port_size(&cx.run.scene);
+    let has_room =
+        cx.run.scene.layout.radius >= cx.run.scene.frame.font_size.max(20.0) * 1.2 && !n.frozen;
+    let is_lettered = shows_owners && has_room && sentinels::shows_shard_letter(cx, n);
     let letter = match (&cx.page.route, n.role) {
         // A first-time visitor does not know shards yet.
         (Route::Start, _) if !n.up => t!(cx.messages, "start-role-dead"),
@@ -179,10 +226,10 @@ fn names(cx: ViewContext<'_>, n: &NodeGlyph, shows_owners: bool) -> Html {
         _ if is_lettered => shard_letter(n.shard),
         _ => String::new(),
     };
-    let y = if letter.is_empty() { size * 0.36 } else { size * 0.55 };
+    let y = if letter.is_empty() { size * 0.36 } else { size * 0.68 };
     html! {
         <>
-            if !letter.is_empty() { <text class="letter" y={(-size * 0.7).to_string()}>{ letter }</text> }
+            if !letter.is_empty() { <text class="letter" y={(-size * 0.42).to_string()}>{ letter }</text> }
             <text class="port" y={y.to_string()}>{ n.port }</text>
         </>
     }
@@ -206,6 +253,7 @@ pub(super) fn describe_node(cx: ViewContext<'_>, n: &NodeGlyph) -> String {
             shard = shard
         ),
         (Role::Replica, None) => t!(w, "node-replica-lost", port = port),
+        (Role::Empty, _) if n.is_stale_master => t!(w, "stage-node-stale", port = port),
         (Role::Empty, _) => t!(w, "node-empty", port = port),
         (Role::Standalone, _) => t!(w, "node-lone", port = port),
         (Role::Sentinel, _) => t!(w, "node-watcher", port = port),
@@ -215,7 +263,10 @@ pub(super) fn describe_node(cx: ViewContext<'_>, n: &NodeGlyph) -> String {
         text.push_str(&more);
     };
     if !n.up {
-        add(marks::down_label(cx));
+        add(node_labels::down_label(cx));
+    }
+    if n.is_new_master && n.up {
+        add(t!(w, "stage-new-master"));
     }
     if n.frozen {
         add(t!(w, "caption-frozen"));

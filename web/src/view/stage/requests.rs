@@ -1,71 +1,129 @@
 //! Draws client requests: an arrow to the node, and one back for a redirect. Nodes never forward
 //! requests, so no arrow connects two nodes.
 
+use slotscope_tutorial::Highlight;
 use yew::prelude::*;
 
-use super::{ViewContext, applications, marks, node_position};
+use super::{
+    ViewContext, applications, marks, node,
+    text::{self, Line, Style},
+    transcript::{format_command, truncate_reply},
+};
 use crate::{
     model::Transition,
     scene::{
-        CommandExchange, NodeGlyph,
+        CommandExchange, FreeSpace, NodeGlyph, Rect,
+        geometry::Point,
         reader_client::{self, ARROWS_MAX, SIDE_OFFSET},
     },
 };
 
-/// The client's box: left, top and width.
-pub(super) type ClientBox = (f64, f64, f64);
-
-/// Draws the requests sent since the last button press.
-pub(super) fn requests(
-    cx: ViewContext<'_>,
-    exchanges: &[&CommandExchange],
-    client: ClientBox,
-) -> Html {
-    let scene = &cx.run.scene;
-    // Skip requests to nodes that have since stopped.
-    let sent =
-        exchanges.iter().filter_map(|exchange| Some((*exchange, scene.node(exchange.host)?)));
-    let sent: Vec<(&CommandExchange, &NodeGlyph)> = sent.filter(|(_, node)| node.up).collect();
-    let motion = cx.page.lesson.transition.as_ref();
-    if sent.len() > ARROWS_MAX || motion.is_some_and(Transition::is_crowded) {
-        return summary_arrows(cx, &sent, client.1);
-    }
-    // During playback, each request appears when it arrives and needs no extra delay.
-    let is_playing = motion.is_some();
-    let is_asking = |exchange: &CommandExchange| exchange.args.iter().any(|word| word == "ASKING");
-    let arrows = sent.iter().enumerate().map(|(n, (exchange, node))| {
-        let same_node = |(_, other): &&(&CommandExchange, &NodeGlyph)| other.port == node.port;
-        let (rank, after) =
-            (sent[..n].iter().filter(same_node).count(), sent[n + 1..].iter().filter(same_node).count());
-        let has_asking = sent.iter().filter(same_node).any(|(exchange, _)| is_asking(exchange));
-        let ((x, y), (back_x, back_y)) = (arrow_endpoint(cx, node, SIDE_OFFSET), arrow_endpoint(cx, node, -SIDE_OFFSET));
-        let (left, top, width) = client;
-        let client_x = |x: f64| reader_client::exit_x((left, width), x);
-        let class = if has_asking { "arrow thin once" } else { "arrow thin" };
-        let style = format!("animation-delay:{}ms", if is_playing { 0 } else { n * 600 });
-        let arrows = html! {
-            <g class="question" style={style.clone()}>
-                if rank == 0 { { arrow(class, (client_x(x), top), (x, y)) } }
-                if exchange.redirection().is_some() {
-                    { arrow("arrow", (back_x, back_y), (client_x(back_x).min(client_x(x) - 28.0), top)) }
-                }
-            </g>
-        };
-        (arrows, html! { <g class="question" {style}>{ exchange_label(cx, exchange, node, client, (rank, after)) }</g> })
-    });
-    // Draw all labels above all arrows.
-    let (arrows, labels): (Vec<Html>, Vec<Html>) = arrows.unzip();
-    html! { <>{ for arrows }{ for labels }</> }
+/// The requests that the reader's client has sent to one node since the last button press.
+pub(super) struct Requests<'a> {
+    node: &'a NodeGlyph,
+    exchanges: Vec<&'a CommandExchange>,
+    /// There are too many requests to read, so they are only counted.
+    is_summary: bool,
+    /// How long after the press they appear.
+    delay_ms: usize,
 }
 
-/// Returns an arrow endpoint below a node and its label, `offset_x` from its center.
-fn arrow_endpoint(cx: ViewContext<'_>, node: &NodeGlyph, offset_x: f64) -> (f64, f64) {
-    let ((x, y), text) = (node_position(cx, node), cx.run.scene.frame.font_size);
-    let has_line = cx.run.details.values.iter().any(|(host, _)| *host == node.host);
-    (
-        x + offset_x,
-        y + marks::outer_radius(cx, node) + if has_line { text * 1.7 } else { 0.0 } + 8.0,
-    )
+impl<'a> Requests<'a> {
+    /// Groups the requests by node, without the nodes that have since stopped.
+    pub fn collect(cx: ViewContext<'a>) -> Vec<Self> {
+        if applications::reader(cx).is_none() {
+            return Vec::new();
+        }
+        let sent = cx.run.details.exchanges.iter().filter(|exchange| !exchange.is_admin());
+        let sent = sent.filter_map(|exchange| Some((exchange, cx.run.scene.node(exchange.host)?)));
+        let sent: Vec<_> = sent.filter(|(_, node)| node.up && node.is_shown()).collect();
+        let motion = cx.page.lesson.transition.as_ref();
+        let is_summary = sent.len() > ARROWS_MAX || motion.is_some_and(Transition::is_crowded);
+        let mut all: Vec<Self> = Vec::new();
+        for (exchange, node) in sent {
+            // During playback, each request appears when it arrives and needs no extra delay.
+            let delay_ms = if motion.is_some() || is_summary { 0 } else { all.len() * 600 };
+            match all.iter_mut().find(|known| known.node.host == node.host) {
+                Some(known) => known.exchanges.push(exchange),
+                None => all.push(Self { node, exchanges: vec![exchange], is_summary, delay_ms }),
+            }
+        }
+        all
+    }
+
+    /// The ends of an arrow from the client to the node, `offset` to the right of its centre.
+    fn ends(&self, cx: ViewContext<'_>, offset: f64) -> (Point, Point) {
+        let (client, (x, y)) =
+            (reader_client::client_box(&cx.run.scene.frame), self.node.position.centre());
+        let exit =
+            reader_client::exit_x((client.x + SIDE_OFFSET, client.width - 2.0 * SIDE_OFFSET), x);
+        ((exit + offset, client.y), (x + offset, y + marks::outer_radius(cx, self.node) + 6.0))
+    }
+
+    pub fn arrows(&self, cx: ViewContext<'_>, space: &mut FreeSpace) -> Html {
+        let ((from, to), (back_to, back_from)) =
+            (self.ends(cx, SIDE_OFFSET), self.ends(cx, -SIDE_OFFSET));
+        let any = |test: fn(&CommandExchange) -> bool| {
+            !self.is_summary && self.exchanges.iter().copied().any(test)
+        };
+        let is_once = any(|exchange| exchange.args.iter().any(|word| word == "ASKING"));
+        space.avoid_line(from, to);
+        space.avoid_line(back_from, back_to);
+        self.fade_in(cx, html! {
+            <>
+                { arrow(if is_once { "arrow thin once" } else { "arrow thin" }, from, to) }
+                if any(|exchange| exchange.redirection().is_some()) { { arrow("arrow", back_from, back_to) } }
+            </>
+        })
+    }
+
+    /// Draws the commands and their replies beside the node or its arrow.
+    pub fn label(&self, cx: ViewContext<'_>, space: &mut FreeSpace) -> Option<Html> {
+        let (frame, centre) = (&cx.run.scene.frame, self.node.position.centre());
+        let (from, to) = self.ends(cx, 0.0);
+        // The part of the arrows next to the node.
+        let shaft = Rect::new(
+            (to.0 - SIDE_OFFSET - 4.0, to.1),
+            (2.0 * SIDE_OFFSET + 8.0, (from.1 - to.1).min(80.0)),
+        );
+        let lines = self.lines(cx);
+        let forms = [24.0, 13.0, 9.0, 6.0].map(|ems| {
+            lines
+                .iter()
+                .flat_map(|line| line.wrap(frame, ems * frame.code_size()))
+                .collect::<Vec<_>>()
+        });
+        let beside = forms.iter().find_map(|form| {
+            let size = text::size(frame, form);
+            let candidates =
+                [shaft, node::extent(cx, self.node)].map(|subject| space.around(subject, size));
+            let is_clear = |place: &Rect| !place.grown(SIDE_OFFSET).is_crossed_by(from, to);
+            Some((space.place(candidates.into_iter().flatten().filter(is_clear))?, form))
+        });
+        let (place, form) = beside.or_else(|| {
+            Some((space.force(space.near(centre, text::size(frame, &forms[2])))?, &forms[2]))
+        })?;
+        Some(self.fade_in(cx, text::draw(frame, form, place, centre.0)))
+    }
+
+    fn lines(&self, cx: ViewContext<'_>) -> Vec<Line> {
+        if self.is_summary {
+            return vec![Line::new(Style::Number, format!("{}×", self.exchanges.len()))];
+        }
+        let max_chars = if cx.page.staging.sparse { 18 } else { 38 };
+        let mut lines = Vec::new();
+        for exchange in &self.exchanges {
+            lines.push(Line::new(Style::Command, format_command(cx, exchange)));
+            let reply = exchange.answer.as_ref().map(|reply| truncate_reply(cx, reply, max_chars));
+            lines.extend(reply.map(|reply| Line::new(Style::Chip, reply)));
+        }
+        lines
+    }
+
+    fn fade_in(&self, cx: ViewContext<'_>, content: Html) -> Html {
+        let class = classes!("question", cx.page.staging.dim_class(Highlight::You));
+        html! { <g {class} style={format!("animation-delay:{}ms", self.delay_ms)} data-testid="request">{ content }</g> }
+    }
 }
 
 fn arrow(class: &'static str, from: (f64, f64), to: (f64, f64)) -> Html {
@@ -80,78 +138,4 @@ fn arrow(class: &'static str, from: (f64, f64), to: (f64, f64)) -> Html {
             <path class="head" transform={place} d="M0 0L-14-7V7Z" />
         </>
     }
-}
-
-/// Draws a request and its reply beside the node. Several requests to one node are stacked.
-fn exchange_label(
-    cx: ViewContext<'_>,
-    exchange: &CommandExchange,
-    node: &NodeGlyph,
-    (left, top, width): ClientBox,
-    (before, after): (usize, usize),
-) -> Html {
-    let (x, y) = node_position(cx, node);
-    let size = cx.run.scene.frame.font_size;
-    let row = size * 1.05;
-    let rows = |count: usize| f64::from(u32::try_from(count).unwrap_or(0)) * row * 2.1;
-    // The position beside the client, as low as fits.
-    let side = (top + row).min(cx.run.scene.frame.size.1 - rows(before + after + 1) + row * 0.6);
-    let last = top - row * 1.75 - rows(after);
-    // The two-machine layout needs the space between the machines for other things.
-    let is_high =
-        arrow_endpoint(cx, node, 0.0).1 < top - size * 7.0 && cx.run.scene.two_machines.is_none();
-    let (text_x, text_y, anchor) = if is_high {
-        let beside = x + marks::outer_radius(cx, node) + size * 0.7;
-        (beside, y - row * 0.2 + rows(before) - rows(before + after) / 2.0, "start")
-    } else if x < left {
-        (left - 16.0, side + rows(before), "end")
-    } else if x > left + width {
-        (left + width + 16.0, side + rows(before), "start")
-    } else if !cx.page.settings.narrow
-        && exchange.redirection().is_some()
-        && x < cx.run.scene.frame.centre.0
-    {
-        // The redirect arrow is to the left of the request arrow, so its label is too.
-        (x - 30.0, last, "end")
-    } else if cx.run.scene.two_machines.is_some() && x > cx.run.scene.frame.centre.0 {
-        // A phone has no room to the right of the rightmost node.
-        (x - size * 0.5, last, "end")
-    } else {
-        // Keep clear of the node's own label.
-        let has_line = cx.run.details.values.iter().any(|(host, _)| *host == node.host);
-        (x + size * if has_line || before + after > 0 { 2.75 } else { 1.5 }, last, "start")
-    };
-    let text_x = text_x.to_string();
-    html! {
-        <>
-            <text class="code" x={text_x.clone()} y={text_y.to_string()} text-anchor={anchor}>{ applications::format_command(cx, exchange) }</text>
-            if let Some(answer) = &exchange.answer {
-                <text class="code new" x={text_x} y={(text_y + row).to_string()} text-anchor={anchor}>{ applications::truncate_reply(cx, answer, if cx.page.staging.sparse { 18 } else { 38 }) }</text>
-            }
-        </>
-    }
-}
-
-/// Summarizes many requests as one arrow per node, with a count.
-fn summary_arrows(cx: ViewContext<'_>, sent: &[(&CommandExchange, &NodeGlyph)], top: f64) -> Html {
-    let mut nodes: Vec<(&NodeGlyph, usize)> = Vec::new();
-    for (_, node) in sent {
-        match nodes.iter_mut().find(|(known, _)| known.port == node.port) {
-            Some((_, count)) => *count += 1,
-            None => nodes.push((node, 1)),
-        }
-    }
-    let centre = cx.run.scene.frame.centre.0;
-    let arrows = nodes.iter().map(|(node, count)| {
-        let (x, y) = node_position(cx, node);
-        let (dx, dy) = (x - centre, y - top);
-        let part = 1.0 - (node.position.r + 10.0) / dx.hypot(dy).max(1.0);
-        html! {
-            <g class="question">
-                { arrow("arrow thin", (centre, top), (centre + dx * part, top + dy * part)) }
-                <text class="number" text-anchor="middle" x={(centre + dx * 0.4).to_string()} y={(top + dy * 0.4 + 6.0).to_string()}>{ format!("{count}×") }</text>
-            </g>
-        }
-    });
-    html! { <>{ for arrows }</> }
 }

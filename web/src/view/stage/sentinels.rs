@@ -12,15 +12,12 @@ use crate::{
 };
 
 /// Width-to-height ratio of a sentinel's eye shape.
-const EYE_ASPECT_RATIO: f64 = 2.0;
+pub(super) const EYE_ASPECT_RATIO: f64 = 2.0;
 
-/// Whether a node shows its shard letter. In the comparison, only cluster nodes do, and only if the
-/// letter fits.
+/// Whether a node has a shard letter. In the comparison, only cluster nodes do.
 pub(super) fn shows_shard_letter(cx: ViewContext<'_>, n: &NodeGlyph) -> bool {
-    let scene = &cx.run.scene;
     let host = cx.run.picture.hosts.get(usize::from(n.host.0));
-    let has_room = n.position.r > scene.frame.font_size * 1.5;
-    scene.sentinel_side.is_none() || (has_room && host.is_some_and(|host| host.runs.is_node()))
+    cx.run.scene.sentinel_side.is_none() || host.is_some_and(|host| host.runs.is_node())
 }
 
 /// Draws both headings, and the Sentinel side's keyspace as a ruler with a single range.
@@ -29,7 +26,7 @@ pub(super) fn sentinel_side(cx: ViewContext<'_>, half: &SentinelSide) -> Html {
     let cluster = cx.run.scene.frame.ruler;
     let (x, y, width, height) = half.frame.ruler;
     let name = |(x, y, ..): (f64, f64, f64, f64), text: String| {
-        let y = y - half.frame.font_size * 0.5;
+        let y = y - half.frame.font_size * 0.4;
         html! { <text class="half-name" x={x.to_string()} y={y.to_string()}>{ text }</text> }
     };
     let master = half.master.and_then(|master| cx.run.scene.node(master));

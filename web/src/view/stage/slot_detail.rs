@@ -32,6 +32,7 @@ const PROJECTOR: Size = Size { width: 196.0, font: 21.0, row: 38.0, gap: 7.0, is
 /// What one server has of the slot.
 struct Card<'a> {
     node: &'a NodeGlyph,
+    title: String,
     keys: Vec<&'a String>,
     deleted: &'a [String],
     /// Whether the keys are copies of an atomic migration, which clients cannot see yet.
@@ -160,9 +161,10 @@ fn cards(cx: ViewContext<'_>, slot: u16) -> Vec<Card<'_>> {
     let on_owner = owner.map_or(&[][..], |host| keys_on(cx, host));
     let cards = cx.run.scene.nodes.iter().filter_map(|node| {
         let is_owner = owner == Some(node.host);
-        let is_open = cx.run.picture.view(node.host).is_some_and(|view| {
-            view.migrating.iter().chain(&view.importing).any(|(open, _)| open.get() == slot)
-        });
+        let view = cx.run.picture.view(node.host);
+        let is_migrating = view.is_some_and(|v| v.migrating.iter().any(|(s, _)| s.get() == slot));
+        let is_importing = view.is_some_and(|v| v.importing.iter().any(|(s, _)| s.get() == slot));
+        let is_open = is_migrating || is_importing;
         let is_hidden_copy = slot_migration::is_importing_hidden(cx, node.host, slot);
         let handover = cx.run.details.handover.as_ref();
         let handover = handover.filter(|h| h.from == node.host && node.role == Role::Voter);
@@ -171,7 +173,15 @@ fn cards(cx: ViewContext<'_>, slot: u16) -> Vec<Card<'_>> {
         let keys = keys.filter(|key| is_owner || is_hidden_copy || !on_owner.contains(key));
         (is_owner || is_open || is_hidden_copy || handover.is_some()).then(|| {
             let deleted = handover.map_or(&[][..], |handover| handover.deleted.as_slice());
-            Card { node, keys: keys.collect(), deleted, is_hidden_copy }
+            let port = node.port.to_string();
+            let title = if is_importing {
+                t!(cx.messages, "lens-importing", port = port)
+            } else if is_migrating && is_owner {
+                t!(cx.messages, "lens-migrating", port = port)
+            } else {
+                t!(cx.messages, "lens-on", port = port)
+            };
+            Card { node, title, keys: keys.collect(), deleted, is_hidden_copy }
         })
     });
     let mut cards: Vec<Card<'_>> = cards.collect();
@@ -220,7 +230,7 @@ fn card(cx: ViewContext<'_>, card: &Card<'_>, grid: &Grid<'_>, top: f64) -> Html
         <g class={classes!(ViewContext::shard_class(node.shard))} data-testid="lens-card" data-port={node.port.to_string()} data-keys={card.keys.len().to_string()} data-deleted={card.deleted.len().to_string()}>
             <rect class="lens-card" x={grid.left.to_string()} y={format!("{top:.1}")} width={size.width.to_string()} height={grid.height.to_string()} rx="10" />
             <path class="link" d={format!("M{right} {link_y:.1}L{:.1} {node_y:.1}", node_x - node.position.r)} />
-            <text class="figure-strong" x={left.to_string()} y={format!("{title_y:.1}")}>{ t!(w, "lens-on", port = node.port.to_string()) }</text>
+            <text class="figure-strong" x={left.to_string()} y={format!("{title_y:.1}")}>{ card.title.clone() }</text>
             <text class={if card.deleted.is_empty() { "figure-note" } else { "figure-strong trouble" }} x={x.to_string()} y={format!("{y:.1}")} text-anchor={anchor}>{ summary }</text>
             <g>{ for places }</g>
         </g>

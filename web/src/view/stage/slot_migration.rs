@@ -8,8 +8,11 @@ use slotscope_core::{
 use slotscope_tutorial::{Highlight, Layer};
 use yew::prelude::*;
 
-use super::{ViewContext, applications::HALF_HEIGHT};
-use crate::{i18n::format_seconds, t};
+use super::{
+    ViewContext,
+    text::{Line, Style},
+};
+use crate::{i18n::format_seconds, scene::frame::APP_HALF_HEIGHT, t};
 
 /// The time span that an application's row shows.
 const ROW_MS: u32 = 4000;
@@ -35,7 +38,7 @@ pub(super) fn is_importing_hidden(cx: ViewContext<'_>, host: HostIdx, slot: u16)
 }
 
 /// Returns a master's label lines for migration progress and paused writes.
-pub(super) fn label_lines(cx: ViewContext<'_>, host: HostIdx) -> impl Iterator<Item = Html> {
+pub(super) fn label_lines(cx: ViewContext<'_>, host: HostIdx) -> impl Iterator<Item = Line> {
     let (w, moves) = (cx.messages, visible_migrations(cx, host));
     let furthest = moves
         .iter()
@@ -48,11 +51,8 @@ pub(super) fn label_lines(cx: ViewContext<'_>, host: HostIdx) -> impl Iterator<I
         (false, _) => Some(t!(w, "move-hides")),
     });
     let pause = moves.iter().any(|migration| migration.pauses).then(|| t!(w, "move-pauses"));
-    let lines = [(pause, "unit trouble"), (step, "unit")].into_iter();
-    lines.filter_map(|(text, class)| {
-        let text = text?;
-        Some(html! { <tspan {class} data-testid="move">{ text }</tspan> })
-    })
+    let lines = [(pause, Style::Alarm), (step, Style::Plain)].into_iter();
+    lines.filter_map(|(text, style)| Some(Line::new(style, text?).with_test_id("move")))
 }
 
 /// Draws an application's write latencies: one bar per write, from request to reply.
@@ -60,7 +60,7 @@ pub(super) fn latency_bars(cx: ViewContext<'_>, n: u16, x: f64, width: f64) -> H
     let (w, staging, now) = (cx.messages, &cx.page.staging, cx.run.picture.now);
     let Some(stats) = cx.run.picture.ledgers.get(usize::from(n)) else { return Html::default() };
     let middle = cx.run.scene.frame_of(n).app_row.0;
-    let is_small = width < 15.0 * cx.run.scene.frame.font_size;
+    let is_small = width < 17.0 * cx.run.scene.frame.font_size;
     let padding = if is_small { 10.0 } else { 20.0 };
     let (from, to) = (x - width / 2.0 + padding, x + width / 2.0 - padding);
     let x_at = |at: Instant| {
@@ -112,7 +112,7 @@ pub(super) fn latency_bars(cx: ViewContext<'_>, n: u16, x: f64, width: f64) -> H
     let top = (middle - 4.0).to_string();
     html! {
         <g {class} data-testid="application" data-errors={stats.errors.to_string()} data-lost={stats.lost.to_string()}>
-            <rect class="program" x={(x - width / 2.0).to_string()} y={(middle - HALF_HEIGHT).to_string()} width={width.to_string()} height="48" rx="12" />
+            <rect class="program" x={(x - width / 2.0).to_string()} y={(middle - APP_HALF_HEIGHT).to_string()} width={width.to_string()} height="48" rx="12" />
             <text class={if is_small { "count" } else { "name" }} x={from.to_string()} y={top.clone()}>{ name }</text>
             <text class={classes!("count", (lost + stats.errors > 0).then_some("trouble"))} x={to.to_string()} y={top} text-anchor="end">{ count }</text>
             <path class="write took" d={bars} />

@@ -5,20 +5,20 @@ use yew::prelude::*;
 
 use super::ViewContext;
 use crate::{
-    scene::{TwoMachines, two_machines::Machine},
+    scene::{FreeSpace, Rect, TwoMachines, two_machines::Machine},
     t,
 };
 
 /// Draws both machines with their processes and operating systems, if the lesson shows them.
-pub(super) fn machines(cx: ViewContext<'_>, pair: &TwoMachines) -> Html {
+pub(super) fn machines(cx: ViewContext<'_>, pair: &TwoMachines, space: &mut FreeSpace) -> Html {
     html! {
         if pair.has_machines && cx.page.staging.shows(&Layer::Machines) {
-            { machine(cx, &pair.from) }{ machine(cx, &pair.to) }
+            { machine(cx, &pair.from, space) }{ machine(cx, &pair.to, space) }
         }
     }
 }
 
-fn machine(cx: ViewContext<'_>, machine: &Machine) -> Html {
+fn machine(cx: ViewContext<'_>, machine: &Machine, space: &mut FreeSpace) -> Html {
     let (scene, w) = (&cx.run.scene, cx.messages);
     let Some(node) = scene.node(machine.host) else { return Html::default() };
     let port = node.port.to_string();
@@ -31,13 +31,16 @@ fn machine(cx: ViewContext<'_>, machine: &Machine) -> Html {
     };
     let process = if node.up { t!(w, "process") } else { t!(w, "process-dead") };
     let system = t!(w, "operating-system");
-    let (size, sparse) = (scene.frame.font_size, cx.page.staging.sparse);
+    let (size, sparse) = (scene.frame.font_size, cx.page.staging.sparse || !scene.frame.is_tall());
     let row = size * if sparse { 0.85 } else { 1.0 };
     let ((x, y, width, height), (os_x, os_y, os_width, os_height)) =
         (machine.outline, machine.system);
     // On a small stage, put each word on its own line.
     let parts: Vec<&str> = if sparse { system.split(' ').collect() } else { vec![&system] };
     let label_y = node.position.y - node.position.r - 10.0;
+    space.take(Rect::between((x, y - size * 1.4), (x + width, label_y + 4.0)));
+    space.take(Rect::new((os_x, os_y), (os_width, os_height)));
+    space.avoid_line((x, y + height), (x + width, y + height));
     let first = label_y - row * f64::from(u32::try_from(parts.len() - 1).unwrap_or(0));
     let lines = (0_u32..).zip(parts).map(|(at, part)| {
         html! { <text class="small" x={(os_x + os_width / 2.0).to_string()} y={(first + row * f64::from(at)).to_string()} text-anchor="middle">{ part }</text> }

@@ -1,0 +1,115 @@
+//! Draws the latest commands of a lesson on screens that have no terminal.
+
+use slotscope_tutorial::Layer;
+use yew::prelude::*;
+
+use super::{
+    ViewContext, applications,
+    text::{self, Line, Style},
+};
+use crate::{
+    scene::{CommandExchange, FreeSpace, Rect},
+    t,
+};
+
+/// The most commands shown.
+const COMMANDS_MAX: usize = 5;
+/// The most characters shown of a reply.
+const REPLY_CHARS_MAX: usize = 60;
+
+/// Draws as many of the latest commands as fit: at the bottom, or at the top if the reader's client
+/// is there. That client's own requests are drawn as arrows instead.
+pub(super) fn transcript(cx: ViewContext<'_>, space: &mut FreeSpace) -> Option<Html> {
+    let (staging, frame) = (&cx.page.staging, &cx.run.scene.frame);
+    let has_client = applications::reader(cx).is_some();
+    let is_bottom_taken = staging.shows(&Layer::App) || staging.shows(&Layer::Shell);
+    // On a phone, the terminal is out of sight.
+    let sees_terminal = cx.page.shows_terminal() && !cx.page.settings.narrow;
+    if sees_terminal || if has_client { staging.sparse } else { is_bottom_taken } {
+        return None;
+    }
+    let is_listed = |one: &&CommandExchange| one.is_admin() || !staging.shows(&Layer::You);
+    let exchanges: Vec<&CommandExchange> =
+        cx.run.details.exchanges.iter().filter(is_listed).collect();
+    let commands = commands(cx, &exchanges);
+    // The formula explains only the last command.
+    let most = if staging.shows(&Layer::Formula) { 1 } else { COMMANDS_MAX };
+    (commands.len().saturating_sub(most)..commands.len()).find_map(|first| {
+        let wrap = |line: &Line| line.wrap(frame, frame.ruler.2);
+        let lines: Vec<Line> = commands[first..].iter().flat_map(wrap).collect();
+        let size = text::size(frame, &lines);
+        let corner = if has_client {
+            (frame.size.0 - size.0, frame.ceiling + 12.0)
+        } else {
+            ((frame.size.0 - size.0) / 2.0, frame.size.1 - size.1 - 6.0)
+        };
+        let place = space.place([Rect::new(corner, size)])?;
+        Some(html! { <g class="stage-transcript" data-testid="typed">{ text::draw(frame, &lines, place, place.x) }</g> })
+    })
+}
+
+/// A line for each command. One that was sent to every node is shown once.
+fn commands(cx: ViewContext<'_>, exchanges: &[&CommandExchange]) -> Vec<Line> {
+    let line = |target: String, exchange: &CommandExchange| {
+        let line = Line::plain(target + ">").then(Style::Command, format_command(cx, exchange));
+        match &exchange.answer {
+            Some(reply) => line.then(Style::Reply, truncate_reply(cx, reply, REPLY_CHARS_MAX)),
+            None => line,
+        }
+    };
+    let mut lines = Vec::new();
+    for same in exchanges.chunk_by(|a, b| a.args == b.args) {
+        if same.len() >= cx.run.scene.nodes.len().max(2) && same[0].host != same[1].host {
+            lines.push(line(t!(cx.messages, "to-all"), same[0]));
+        } else {
+            lines.extend(
+                same.iter().map(|one| line(cx.run.picture.port(one.host).to_string(), one)),
+            );
+        }
+    }
+    lines
+}
+
+/// Formats a command as typed, with a short description in place of each node ID.
+pub(super) fn format_command(cx: ViewContext<'_>, exchange: &CommandExchange) -> String {
+    let word = |word: &String| {
+        let host = word.strip_prefix("@n").and_then(|n| n.parse().ok());
+        host.map_or_else(
+            || crate::model::quote_arg(word),
+            |n| {
+                t!(
+                    cx.messages,
+                    "id-of",
+                    port = cx.run.picture.port(slotscope_core::sim::HostIdx(n)).to_string()
+                )
+            },
+        )
+    };
+    exchange.args.iter().map(word).collect::<Vec<_>>().join(" ")
+}
+
+/// Truncates a reply, keeping the start because an error's code comes first.
+pub(super) fn truncate_reply(cx: ViewContext<'_>, reply: &str, max_chars: usize) -> String {
+    let sparse = cx.page.staging.sparse;
+    let max_chars = if sparse { max_chars.min(34) } else { max_chars };
+    if reply.lines().count() > 1 {
+        return t!(cx.messages, "answer-lines");
+    }
+    let reply = reply.strip_prefix("(error) ").unwrap_or(reply);
+    // A small stage has no room for the host, and the port identifies the node.
+    if sparse && (reply.starts_with("MOVED ") || reply.starts_with("ASK ")) {
+        return reply.replace("127.0.0.1", "");
+    }
+    if reply.chars().count() <= max_chars {
+        return reply.into();
+    }
+    let mut prefix = String::new();
+    for word in reply.split(' ') {
+        if prefix.chars().count() + word.chars().count() > max_chars - 2 {
+            break;
+        }
+        prefix.push_str(word);
+        prefix.push(' ');
+    }
+    prefix + "…"
+}
