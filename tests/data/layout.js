@@ -5,10 +5,21 @@ const short = (text) => (text.length > 40 ? text.slice(0, 40) + '…' : text);
 const scrolls = (element) => /auto|scroll/.test(getComputedStyle(element).overflow);
 const clips = (element) => /hidden|clip/.test(getComputedStyle(element).overflow);
 
+// On a phone, text scrolls under the stage on purpose.
+const scrolled = scrollY;
+scrollTo({ top: 0, behavior: 'instant' });
+
+// Judge the servers at the places to which they are moving.
+for (const animation of document.getAnimations()) {
+  if (animation instanceof CSSTransition && animation.effect.target.closest('.stage')) animation.finish();
+}
+
 // Collect every visible line of text with its bounding box.
 const lines = [];
 const root = document.querySelector('[data-testid=app]');
-const walker = document.createTreeWalker(root, NodeFilter.SHOW_TEXT);
+// An open menu covers the page on purpose, so only the menu is checked.
+const menu = root.querySelector('.lab-menu-body');
+const walker = document.createTreeWalker(menu ?? root, NodeFilter.SHOW_TEXT);
 while (walker.nextNode()) {
   const [node, owner] = [walker.currentNode, walker.currentNode.parentElement];
   const text = node.data.trim();
@@ -42,7 +53,7 @@ const isInView = (line) => {
 };
 const shown = lines.filter(isInView);
 // The page itself may scroll vertically, as the course map does.
-const end = Math.max(innerHeight, document.scrollingElement.scrollHeight - scrollY);
+const end = Math.max(innerHeight, document.scrollingElement.scrollHeight);
 
 for (const line of shown) {
   if (line.left < 0 || line.top < 0 || line.right > innerWidth || line.bottom > end) {
@@ -51,7 +62,8 @@ for (const line of shown) {
   }
   if (line.owner instanceof SVGElement || line.bottom > innerHeight) continue;
   const above = document.elementFromPoint((line.left + line.right) / 2, (line.top + line.bottom) / 2);
-  if (above && !above.contains(line.owner) && !line.owner.contains(above)) {
+  const isOpaque = above && getComputedStyle(above).opacity !== '0';
+  if (isOpaque && !above.contains(line.owner) && !line.owner.contains(above)) {
     found.add(`covered: “${short(line.text)}” by ${above.dataset.testid || above.tagName}`);
   }
 }
@@ -65,19 +77,45 @@ for (const [at, one] of shown.entries()) {
   }
 }
 
+// On a stage, text stays inside, keeps off other servers, and is large enough on a desk.
+const covers = (line, body) => {
+  const { left, top, right, bottom, width } = body.getBoundingClientRect();
+  if (line.right < left + 2 || line.left > right - 2 || line.bottom < top + 2 || line.top > bottom - 2) return false;
+  if (body.tagName !== 'circle') return true;
+  const [x, y] = [(left + right) / 2, (top + bottom) / 2];
+  const gap = (from, to, at) => Math.max(from - at, at - to, 0);
+  return Math.hypot(gap(line.left, line.right, x), gap(line.top, line.bottom, y)) < width / 2 - 2;
+};
+for (const stage of document.querySelectorAll('[data-testid=stage]')) {
+  const box = stage.getBoundingClientRect();
+  const bodies = [...stage.querySelectorAll('[data-testid=node] > .body')];
+  for (const line of shown.filter(({ owner }) => owner instanceof SVGElement && stage.contains(owner))) {
+    if (line.left < box.left - 1 || line.right > box.right + 1 || line.top < box.top - 1 || line.bottom > box.bottom + 1) {
+      found.add(`outside of the stage: “${short(line.text)}”`);
+    }
+    for (const body of bodies.filter((body) => !body.parentElement.contains(line.owner) && covers(line, body))) {
+      found.add(`on server ${body.parentElement.dataset.node}: “${short(line.text)}”`);
+    }
+    const pixels = parseFloat(getComputedStyle(line.owner).fontSize) * line.owner.closest('text').getScreenCTM().a;
+    if (innerWidth >= 1280 && pixels < 11.9) found.add(`smaller than 12 px: “${short(line.text)}”`);
+  }
+}
+
 // Readers overlook answers that they have to scroll to.
 for (const answer of document.querySelectorAll('[data-testid=lesson-answer]')) {
   const { top, bottom } = answer.getBoundingClientRect();
-  const edge = answer.closest('.text-column').getBoundingClientRect().bottom;
+  const edge = Math.min(answer.closest('.text-column').getBoundingClientRect().bottom, innerHeight);
   if ((top + bottom) / 2 > edge) found.add(`an answer below the edge: “${short(answer.textContent)}”`);
 }
 
-// The cluster must fill at least half of the stage's height.
+// The cluster must fill at least half of the stage's height or width.
 const nodes = [...document.querySelectorAll('[data-testid=node]')].map((node) => node.getBoundingClientRect());
 const stage = document.querySelector('[data-testid=stage]');
 if (stage && nodes.length > 3) {
   const height = Math.max(...nodes.map((node) => node.bottom)) - Math.min(...nodes.map((node) => node.top));
-  const share = height / stage.getBoundingClientRect().height;
+  const width = Math.max(...nodes.map((node) => node.right)) - Math.min(...nodes.map((node) => node.left));
+  const share = Math.max(height / stage.clientHeight, width / stage.clientWidth);
   if (share < 0.5) found.add(`the cluster takes ${Math.round(share * 100)} % of its stage`);
 }
+scrollTo({ top: scrolled, behavior: 'instant' });
 return [...found];

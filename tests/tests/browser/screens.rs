@@ -11,7 +11,7 @@ use slotscope_tests::{
 
 use super::{
     Lab, go,
-    lab::{act_on_node, set_playing},
+    lab_actions::check_lab_layout,
     lessons::wait_for_lesson_text,
     open,
 };
@@ -109,7 +109,7 @@ async fn check_all_lessons(page: &Page, problems: &mut Vec<String>) {
     assert!(stops > 200, "only {stops} stops: {problems:?}");
 }
 
-/// Checks the situation list, then each lab tab and action with one node killed.
+/// Checks the situation list, then the tabs and menus of the Lab.
 async fn check_all_tools(page: &Page, problems: &mut Vec<String>) {
     go(page, "#/situations").await;
     page.wait_for(&id("situation")).await;
@@ -123,34 +123,8 @@ async fn check_all_tools(page: &Page, problems: &mut Vec<String>) {
     check_layout(page, "a log, explained", problems).await;
     go(page, "#/lab").await;
     page.wait_for(&id("tab-log")).await;
-    set_playing(page, false).await;
-    act_on_node(page, "7002", "action-kill").await;
-    for tab in ["node", "why", "writes", "log", "matrix", "console"] {
-        page.click(&id(&format!("tab-{tab}"))).await;
-        check_layout(page, &format!("the lab: {tab}"), problems).await;
-    }
-    page.click(&id("tab-node")).await;
-    for group in ["server", "cluster", "network", "programs", "settings"] {
-        let open = with("group", &[("data-group", group)]);
-        page.click(&open).await;
-        check_layout(page, &format!("the lab: {group}"), problems).await;
-        for nth in 0..page.count(&format!("{}:enabled", ACTION_BUTTON)).await {
-            let press = "document.querySelectorAll(arguments[0])[arguments[1]].click()";
-            page.run(press, vec![json!(format!("{ACTION_BUTTON}:enabled")), json!(nth)]).await;
-            set_playing(page, false).await;
-            // Dismiss any notice, which would cover other content until it times out.
-            let close = "document.querySelector('[data-testid=notice] button')?.click()";
-            page.run(close, vec![]).await;
-            check_layout(page, &format!("the lab: {group}, power {nth}"), problems).await;
-            // Escape cancels the active tool without undoing anything.
-            page.key("Escape").await;
-            page.click(&open).await;
-        }
-    }
+    check_lab_layout(page, problems).await;
 }
-
-/// The button of a Lab action.
-const ACTION_BUTTON: &str = ".lab-action";
 
 #[test]
 fn every_screen_can_be_read_on_a_desktop_in_english() {
