@@ -13,6 +13,8 @@ formula-look-up = look up the owner
 formula-owner = master
 
 lens-on = On { $port }
+lens-importing = { $port }: importing
+lens-migrating = { $port }: migrating
 lens-empty = no keys
 lens-keys =
     { $n ->

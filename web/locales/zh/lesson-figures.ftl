@@ -13,6 +13,8 @@ formula-look-up = 查槽的归属
 formula-owner = 主节点
 
 lens-on = { $port } 上
+lens-importing = { $port }：迁入中
+lens-migrating = { $port }：迁出中
 lens-empty = 没有键
 lens-keys = { $n } 个键
 lens-copies = 已复制 { $n } 个键
