@@ -22,7 +22,6 @@ answer-lines = (several lines)
 slot-map-of-it = its slot map
 id-of = ‹ID of { $port }›
 ms = ms
-bytes = bytes
 bus-port = bus port
 closed = closed
 keys-unit =
@@ -43,7 +42,7 @@ in-full = Open in Slotscope
 files-diagram = Diagram of the messages
 list = ,{" "}
 like-beside = Version to compare with
-twins = The same cluster runs in two versions. Each action applies to both.
+twins = The same cluster runs in two versions. Each action applies to both. Small differences can be due to timing alone.
 watch-for = Watch{" "}
 wall-summary = The outage lasted { $seconds } s. Writes lost: { $lost }.
 silence-nobody = Nothing listens on its port.
@@ -66,10 +65,12 @@ stage-majority-side = Majority side
 stage-minority-side = Minority side
 stage-no-majority = No majority
 stage-side-votes = { $n } of { $of } votes
-stage-side = side { $n }
+stage-side = cut off, side { $n }
 stage-new-master = new master
 stage-old-master = old master
 stage-owns-slot = owns the slot
+stage-election-delay = election delay
+stage-slots-seen-by = The slot bar and the servers show what { $port } knows
 stage-offset = offset
 stage-node-stale = { $port }: old master, does not know yet that it was replaced
 
@@ -102,8 +103,8 @@ app-errors = { $n ->
    *[other] { $n } errors
   }
 app-lost = { $n } lost
-app-slowest = max { $ms } ms
-app-slowest-seconds = max { $seconds } s
+app-slowest = slowest { $ms } ms
+app-slowest-seconds = slowest { $seconds } s
 
 machine-of = machine of { $port }
 machine-on = its machine is on
@@ -128,10 +129,7 @@ drawn-master = master
 
 compare-end = Stop comparing
 compare-same = So far, both runs are the same.
-compare-counts = { $errors ->
-    [one] 1 error
-   *[other] { $errors } errors
-  } in { $seconds } s, { $lost } lost
+compare-counts = Outage: { $seconds } s. Failed writes: { $errors }. Lost writes: { $lost }.
 compare-two = Two clusters side by side, aligned at the first server failure in each.
 compare-both = Both runs are the same until { $seconds } s. Then, in one: { $a }. In the other: { $b }.
 compare-one = Both runs are the same until { $seconds } s. Then, in only one of them: { $what }.

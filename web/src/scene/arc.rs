@@ -30,6 +30,17 @@ pub fn detour(scene: &Scene, from: &NodeGlyph, to: &NodeGlyph) -> Option<(String
     Some((curve.path(), curve.at(0.5)))
 }
 
+/// Returns SVG path data for a curve from a point to the server at `to`; `None` if a straight line is clear.
+#[must_use]
+pub fn detour_from_point(scene: &Scene, from: Point, to: Point) -> Option<String> {
+    let others = scene.nodes.iter().filter(|node| node.is_shown() && node.position.centre() != to);
+    let discs: Vec<_> = others.map(|node| (node.position.centre(), node.position.r)).collect();
+    if Curve::with_offset(from, to, 0.0).is_clear(&discs, 0.0) {
+        return None;
+    }
+    Curve::avoiding([(from, 0.0), (to, 0.0)], &discs).map(|curve| curve.path())
+}
+
 /// A quadratic Bézier curve.
 #[derive(Clone, Copy, Debug, PartialEq)]
 struct Curve {

@@ -141,7 +141,7 @@ impl Frame {
         let mut servers_left = 0.0;
         if staging.slot().is_some() {
             let (x, width) = match self.device {
-                Device::Phone => (8.0, 104.0),
+                Device::Phone => (8.0, 148.0),
                 Device::Projector => (left, 200.0),
                 Device::Desk => (left, 240.0),
             };

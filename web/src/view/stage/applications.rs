@@ -9,7 +9,8 @@ use super::{super::app::Event, ViewContext, slot_migration, text::Style};
 use crate::{
     model::{Msg, Route, Tab},
     scene::{
-        FreeSpace, NodeGlyph, Rect, Role, frame::APP_HALF_HEIGHT, layout::on_ruler, reader_client,
+        FreeSpace, NodeGlyph, Rect, Role, arc, frame::APP_HALF_HEIGHT, layout::on_ruler,
+        reader_client,
     },
     t,
 };
@@ -99,8 +100,11 @@ pub(super) fn connections(
         })
     });
     let lines = lines.map(|(from, to)| {
-        space.avoid_line(from, to);
-        html! { <path class="wire" d={format!("M{:.1} {:.1}L{:.1} {:.1}", from.0, from.1, to.0, to.1)} /> }
+        let d = arc::detour_from_point(&cx.run.scene, from, to).unwrap_or_else(|| {
+            space.avoid_line(from, to);
+            format!("M{:.1} {:.1}L{:.1} {:.1}", from.0, from.1, to.0, to.1)
+        });
+        html! { <path class="wire" {d} /> }
     });
     html! { <g class={classes!(cx.page.staging.dim_class(Highlight::App))}>{ for lines }</g> }
 }
@@ -120,9 +124,12 @@ fn lab_application(cx: ViewContext<'_>, n: u16, x: f64, width: f64) -> Html {
         let range_width = on_ruler(u32::from(to.get()) - u32::from(from.get()) + 1, inner_width).max(1.0);
         html! { <rect class={classes!("band", ViewContext::shard_class(cx.run.picture.letter(*owner)))} x={at.to_string()} y={(middle + 9.0).to_string()} width={range_width.to_string()} height="5" /> }
     });
-    // Show only the most severe counter.
+    // A narrow box shows only the most severe counter.
     let (count, bad) = match (stats.lost, stats.errors) {
         (0, errors) => (t!(w, "app-errors", n = errors), errors > 0),
+        (lost, errors @ 1..) if inner_width > frame.label_size() * 20.0 => {
+            (t!(w, "app-errors", n = errors) + &t!(w, "list") + &t!(w, "app-lost", n = lost), true)
+        }
         (lost, _) => (t!(w, "app-lost", n = lost), true),
     };
     // Several applications side by side have room only for their numbers.

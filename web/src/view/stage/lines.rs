@@ -14,7 +14,11 @@ use crate::{
 const MESH_MAX: usize = 12;
 
 /// Draws a line between each pair of nodes of which at least one knows the other.
-pub(super) fn bus_links(cx: ViewContext<'_>, nodes: &[&NodeGlyph]) -> Vec<Html> {
+pub(super) fn bus_links(
+    cx: ViewContext<'_>,
+    nodes: &[&NodeGlyph],
+    space: &mut FreeSpace,
+) -> Vec<Html> {
     if nodes.len() > MESH_MAX {
         return Vec::new();
     }
@@ -30,6 +34,7 @@ pub(super) fn bus_links(cx: ViewContext<'_>, nodes: &[&NodeGlyph]) -> Vec<Html> 
             let cuts = &cx.run.scene.cuts;
             let is_cut = cuts.contains(&(a.host, b.host)) && cuts.contains(&(b.host, a.host));
             if !is_cut {
+                space.avoid_line(a.position.centre(), b.position.centre());
                 lines.push(line(
                     "bus-line",
                     format!("{}-{}", a.port, b.port),

@@ -139,6 +139,9 @@ fn election_timer(n: &NodeGlyph, wait: &ElectionWait) -> Html {
     }
 }
 
+/// The size of a PING in the replication stream. A replica that lags by no more has all the data.
+const REPLICATED_PING_BYTES: u64 = 14;
+
 /// Returns a replica's offset as a fraction of the highest offset in its shard, including stopped
 /// nodes.
 pub(super) fn replicated_fraction(cx: ViewContext<'_>, n: &NodeGlyph) -> f64 {
@@ -159,6 +162,9 @@ pub(super) fn replicated_fraction(cx: ViewContext<'_>, n: &NodeGlyph) -> f64 {
     }
     let max_offset = shard.filter_map(offset_of).max().filter(|max_offset| *max_offset > 0);
     let Some((have, max_offset)) = offset_of(n).zip(max_offset) else { return 1.0 };
+    if max_offset.saturating_sub(have) <= REPLICATED_PING_BYTES {
+        return 1.0;
+    }
     let ratio = |n: u64| f64::from(u32::try_from(n).unwrap_or(u32::MAX));
     ratio(have) / ratio(max_offset)
 }

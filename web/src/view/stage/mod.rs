@@ -90,7 +90,7 @@ fn drawing(cx: ViewContext<'_>) -> Html {
             if let Some(slot) = staging.slot() { { slot_detail::slot_detail(cx, slot) } }
             if on(Layer::Formula) { { slot_formula::slot_formula(cx) } }
             { for countdown::countdown(cx) }
-            if on(Layer::Bus) && staging.layers.is_some() { <g class="bus">{ for lines::bus_links(cx, &shown) }</g> }
+            if on(Layer::Bus) && staging.layers.is_some() { <g class="bus">{ for lines::bus_links(cx, &shown, space) }</g> }
             if on(Layer::App) && staging.has_room(Highlight::App) { { applications::connections(cx, &shown, space) } }
             if on(Layer::Copies) { <g>{ for shown.iter().filter_map(|n| lines::replication_link(cx, n, space)) }</g> }
             if let Some(pair) = &scene.two_machines { { two_machines::machines(cx, pair, space) } }
@@ -105,6 +105,7 @@ fn drawing(cx: ViewContext<'_>) -> Html {
             if let Some(partition) = &partition { { partition.labels(cx, space) } }
             <g>{ for note(cx, space) }</g>
             <g>{ for transcript::transcript(cx, space) }</g>
+            <g>{ for shown.iter().filter_map(|n| node_labels::role_label(cx, n, space)) }</g>
             { super::start::legend(cx) }
         </>
     }
@@ -207,7 +208,15 @@ fn note(cx: ViewContext<'_>, space: &mut FreeSpace) -> Option<Html> {
         ("test-cluster", t!(w, "test-cluster"))
     } else {
         let port = cx.run.picture.port(cx.run.scene.viewpoint?);
-        ("eyes", t!(w, "eyes-of", port = port.to_string()))
+        let names_slots = cx.page.staging.shows(&Layer::Ruler) && !cx.page.staging.sparse;
+        (
+            "eyes",
+            t!(
+                w,
+                if names_slots { "stage-slots-seen-by" } else { "eyes-of" },
+                port = port.to_string()
+            ),
+        )
     };
     let (line, right) = (Line::new(Style::Strong, text), frame.ruler.0 + frame.ruler.2);
     let size = text::size(frame, std::slice::from_ref(&line));

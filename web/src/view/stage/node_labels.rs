@@ -72,6 +72,29 @@ pub(super) fn labels(
     })
 }
 
+/// In the Lab, says "master" or "replica" next to a server that has no other label, if there is room.
+pub(super) fn role_label(
+    cx: ViewContext<'_>,
+    n: &NodeGlyph,
+    space: &mut FreeSpace,
+) -> Option<Html> {
+    let scene = &cx.run.scene;
+    let is_wanted = cx.page.route.shows_all() && !is_crowded(scene.nodes.len());
+    if !is_wanted || !status_lines(cx, n).is_empty() || !lesson_lines(cx, n).is_empty() {
+        return None;
+    }
+    let lines = [Line::plain(match n.role {
+        Role::Voter | Role::Standalone => t!(cx.messages, "figure-master"),
+        Role::Replica => t!(cx.messages, "figure-replica"),
+        Role::Empty | Role::Sentinel => return None,
+    })];
+    // In rows, only the place below a server clearly belongs to it.
+    let sides = if scene.layout.has_rows { 1 } else { 4 };
+    let candidates = space.around(node::extent(cx, n), text::size(&scene.frame, &lines));
+    let place = space.place(candidates.into_iter().take(sides))?;
+    Some(html! { <g key={n.port}>{ text::draw(&scene.frame, &lines, place, n.position.x) }</g> })
+}
+
 /// The values that the visible layers show for a server.
 fn lesson_lines(cx: ViewContext<'_>, n: &NodeGlyph) -> Vec<Line> {
     let (staging, details, w) = (&cx.page.staging, &cx.run.details, cx.messages);
@@ -85,6 +108,7 @@ fn lesson_lines(cx: ViewContext<'_>, n: &NodeGlyph) -> Vec<Line> {
         .filter(|wait| staging.shows(&Layer::Wait) && wait.total_ms >= WAIT_MIN_MS && !is_decided)
     {
         lines.push(amount(wait.total_ms.to_string(), t!(w, "ms")));
+        lines.extend((!staging.sparse).then(|| Line::plain(t!(w, "stage-election-delay"))));
     } else if let Some(offset) = displayed_offset(cx, n) {
         lines.push(Line::plain(t!(w, "stage-offset")).then(Style::Number, offset));
     }

@@ -80,6 +80,7 @@ impl Partition {
             .map(|(_, edge)| html! { <path class="partition-minority" d={format!("{d}V{edge}H0Z")} /> });
         let boxes = nodes.iter().filter(|n| self.further_side(n).is_some()).map(|n| {
             let Rect { x, y, width, height } = n.position.bounds().grown(n.position.r * 0.2);
+            space.take(Rect { x, y, width, height });
             html! { <path class="partition-line" d={format!("M{x:.1} {y:.1}h{width:.1}v{height:.1}H{x:.1}Z")} /> }
         });
         html! {

@@ -1,7 +1,7 @@
 //! Draws client requests: an arrow to the node, and one back for a redirect. Nodes never forward
 //! requests, so no arrow connects two nodes.
 
-use slotscope_tutorial::Highlight;
+use slotscope_tutorial::{Highlight, Layer};
 use yew::prelude::*;
 
 use super::{
@@ -57,7 +57,14 @@ impl<'a> Requests<'a> {
             (reader_client::client_box(&cx.run.scene.frame), self.node.position.centre());
         let exit =
             reader_client::exit_x((client.x + SIDE_OFFSET, client.width - 2.0 * SIDE_OFFSET), x);
-        ((exit + offset, client.y), (x + offset, y + marks::outer_radius(cx, self.node) + 6.0))
+        // Inside a machine, the room below the server belongs to its labels.
+        let pair = cx.run.scene.two_machines.as_ref();
+        let bottom =
+            match pair.filter(|it| it.has_machines && cx.page.staging.shows(&Layer::Machines)) {
+                Some(pair) => pair.to.outline.1 + pair.to.outline.3,
+                None => y + marks::outer_radius(cx, self.node),
+            };
+        ((exit + offset, client.y), (x + offset, bottom + 6.0))
     }
 
     pub fn arrows(&self, cx: ViewContext<'_>, space: &mut FreeSpace) -> Html {

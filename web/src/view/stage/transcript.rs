@@ -36,7 +36,7 @@ pub(super) fn transcript(cx: ViewContext<'_>, space: &mut FreeSpace) -> Option<H
     let most = if staging.shows(&Layer::Formula) { 1 } else { COMMANDS_MAX };
     (commands.len().saturating_sub(most)..commands.len()).find_map(|first| {
         let wrap = |line: &Line| line.wrap(frame, frame.ruler.2);
-        let lines: Vec<Line> = commands[first..].iter().flat_map(wrap).collect();
+        let lines: Vec<Line> = commands[first..].iter().flatten().flat_map(wrap).collect();
         let size = text::size(frame, &lines);
         let corner = if has_client {
             (frame.size.0 - size.0, frame.ceiling + 12.0)
@@ -48,13 +48,18 @@ pub(super) fn transcript(cx: ViewContext<'_>, space: &mut FreeSpace) -> Option<H
     })
 }
 
-/// A line for each command. One that was sent to every node is shown once.
-fn commands(cx: ViewContext<'_>, exchanges: &[&CommandExchange]) -> Vec<Line> {
+/// The lines of each command and its reply. One that was sent to every node is shown once.
+fn commands(cx: ViewContext<'_>, exchanges: &[&CommandExchange]) -> Vec<Vec<Line>> {
     let line = |target: String, exchange: &CommandExchange| {
         let line = Line::plain(target + ">").then(Style::Command, format_command(cx, exchange));
         match &exchange.answer {
-            Some(reply) => line.then(Style::Reply, truncate_reply(cx, reply, REPLY_CHARS_MAX)),
-            None => line,
+            Some(reply) if reply == "OK" => {
+                vec![line.then(Style::Plain, "→").then(Style::Reply, reply)]
+            }
+            Some(reply) => {
+                vec![line, Line::new(Style::Reply, truncate_reply(cx, reply, REPLY_CHARS_MAX))]
+            }
+            None => vec![line],
         }
     };
     let mut lines = Vec::new();

@@ -41,6 +41,9 @@ fn machine(cx: ViewContext<'_>, machine: &Machine, space: &mut FreeSpace) -> Htm
     space.take(Rect::between((x, y - size * 1.4), (x + width, label_y + 4.0)));
     space.take(Rect::new((os_x, os_y), (os_width, os_height)));
     space.avoid_line((x, y + height), (x + width, y + height));
+    for side in [x, x + width] {
+        space.avoid_line((side, y), (side, y + height));
+    }
     let first = label_y - row * f64::from(u32::try_from(parts.len() - 1).unwrap_or(0));
     let lines = (0_u32..).zip(parts).map(|(at, part)| {
         html! { <text class="small" x={(os_x + os_width / 2.0).to_string()} y={(first + row * f64::from(at)).to_string()} text-anchor="middle">{ part }</text> }
