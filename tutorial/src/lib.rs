@@ -15,7 +15,10 @@ pub mod i18n;
 mod lang;
 pub mod lesson;
 pub mod predicate;
+mod prompt;
 pub mod repairs;
+#[cfg(feature = "parse")]
+pub mod samples;
 pub mod snapshot;
 mod text;
 pub mod versions;

@@ -52,8 +52,7 @@ pub enum Span {
     Run {
         /// The value in the walk test's run. It is shown when there is no run.
         text: String,
-        /// A [`crate::predicate::Query`], or `if:` and a list of conditions. With `if:`, `text` is
-        /// a sentence that is shown only if it is the first on its screen whose conditions hold.
+        /// A [`crate::predicate::Query`], or the conditions of a [`crate::lesson::VerdictSentence`].
         ask: String,
     },
 }

@@ -71,6 +71,6 @@ document.addEventListener("beforetoggle", ({ target: menu }) => {
 document.addEventListener("click", async ({ target }) => {
   const button = target instanceof Element && target.closest("#share-menu button"), menu = button && button.closest("#share-menu");
   if (!(button instanceof HTMLElement && menu instanceof HTMLElement)) return;
-  const status = await press(menu, button).then((isCopied) => (isCopied ? menu.dataset.copied : ""), () => menu.dataset.failed);
+  const status = await press(menu, button).then((isCopied) => (isCopied ? button.dataset.copied : ""), () => menu.dataset.failed);
   menu.querySelector("output")?.replaceChildren(status ?? "");
 });

@@ -17,7 +17,7 @@ fn links_lead_somewhere() {
                 || path.starts_with("mailto")
                 || ([
                     "term:", "fact:", "repair:", "answer:", "setting:", "run:", "seconds:",
-                    "stretch:", "last-", "<if:",
+                    "stretch:", "last-", "<if:", "<passed:", "<failed:",
                 ]
                 .iter()
                 .any(|kind| path.starts_with(kind))

@@ -150,7 +150,7 @@ fn a_stopped_job_finishes_its_pass_and_can_run_again() {
 #[test]
 fn an_expired_session_is_still_judged() {
     let mut session = session_after("00", &["sleep 60m"]);
-    assert!(session.execute(Step::Wait(1)).unwrap_err().to_string().contains("This shift is over"));
+    assert!(session.execute(Step::Wait(1)).unwrap_err().to_string().contains("This drill is over"));
     assert_eq!(Debrief::new(session).outcome.findings.impact.errors, 0);
 }
 

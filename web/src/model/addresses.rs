@@ -103,7 +103,7 @@ mod tests {
 
     use super::*;
     use crate::model::{
-        Cmd, ConsoleError, ConsoleMsg, FormKind, FormMsg, Msg, Page, Settings, ShareScope,
+        Cmd, ConsoleMsg, FormKind, FormMsg, Msg, Page, Settings, ShareScope,
     };
 
     /// Three machines, each with a master and another master's replica. Their ports differ by
@@ -170,7 +170,7 @@ mod tests {
         {
             // An unknown address must not fall back to another server.
             assert_eq!(enter(&mut page, "redis-cli -h 10.0.0.9 -p 6379 PING"), None);
-            assert_eq!(page.console.error, Some(ConsoleError::NoSuchAddress));
+            assert!(page.last_output().starts_with("Your cluster has no server"));
             let ping =
                 |digit| Some(Action::Command(host_with_id(&page, digit), vec!["PING".into()]));
             let (first, fifth) = (ping("1"), ping("5"));

@@ -119,7 +119,7 @@ impl Page {
                 // The fault must still happen if the reader tries a remedy before it.
                 sim.pin_scheduled();
                 self.switch_run(sim);
-                (self.playback.zoom_s, self.tab) = (0, Tab::Node);
+                (self.playback.zoom_s, self.tab) = (0, Tab::Events);
                 (self.run.situation, self.run.facts) = (Some(situation), replay.facts);
             }
             Err(error) => self.notice = Some(Notice::error(error)),

@@ -15,12 +15,11 @@ mod figure;
 mod files;
 mod forecast;
 mod iframe;
+mod lab;
 mod lab_actions;
 mod lab_task;
 mod lesson;
 mod lesson_staging;
-mod lesson_terminal;
-mod line_history;
 mod log_explainer;
 mod main_button;
 mod msg;
@@ -43,7 +42,10 @@ mod versions;
 pub use answer::WhyAnswer;
 pub use attach::{AttachState, Attached};
 pub use clicker::NextPress;
-pub use console::{Console, ConsoleError, KeyLocation};
+pub use console::{
+    Completion, Console, ConsoleMsg, Exchange, HISTORY_KEY, HistoryCursor, KeyLocation, Label,
+    LessonTerminal, LineHistory, PanelSize, PromptState, Recall, Row, complete, quote_arg,
+};
 pub use counterfactual::CounterfactualSearch;
 pub use drills::{DRILLS_KEY, DrillMsg, Drills, OutageForm, OutageMsg};
 pub use files::Export;
@@ -52,17 +54,16 @@ pub use iframe::{
     Direction, DrillScreenState, FrameEvent, FrameMode, FrameRequest, FrameState, LessonQuestion,
     LessonScreenState, LineCost,
 };
+pub use lab::{LabAction, LabControls, LabMsg, Menu, Operation, PANEL_ID, Phase, Problem, Section};
 pub use lab_actions::{
     ActionGroup, Form, FormField, FormKind, SETTINGS, default_setting, has_no_peers,
     pasted_machines,
 };
 pub use lab_task::LabTask;
 pub use lesson::{LessonState, START_STORY_ID};
-pub use lesson_terminal::{LessonTerminal, TerminalMsg};
-pub use line_history::{HistoryCursor, Recall};
 pub use log_explainer::{FIELD_CHARS_MAX, LogExplainer, LogMsg};
 pub use main_button::is_task;
-pub use msg::{ClockMsg, Cmd, ConsoleMsg, FormMsg, LessonMsg, Msg};
+pub use msg::{ClockMsg, Cmd, FormMsg, LessonMsg, Msg};
 pub use playback::{FIXED_SPEEDS, Playback, Speed, Tempo, TempoReason};
 pub use progress::{LessonStatus, Progress, next_lesson};
 pub use progress_transfer::ProgressTransfer;
@@ -89,13 +90,11 @@ use crate::{
     source::sim::{Sim, StartError, lab_plan},
 };
 
-/// A tab of the inspector.
+/// A tab of the Lab's terminal panel.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Tab {
-    /// The explanation of one decision.
-    Why,
-    /// The state of one node, and its view of the cluster.
-    Node,
+    /// The key events.
+    Events,
     /// The outcome of each write.
     Writes,
     /// Each node's view of every other node.
@@ -179,8 +178,6 @@ pub enum Notice {
     Saved,
     /// The link would reveal the addresses of a pasted cluster.
     RevealsAddresses(ShareScope),
-    /// A form has an invalid value.
-    InvalidForm,
     /// The lesson could not be loaded.
     LessonMissing(String),
     /// The browser denied access to its storage.
@@ -189,13 +186,6 @@ pub enum Notice {
     ProgressOld,
     /// The result of a progress transfer, as a message id.
     ProgressTransfer(&'static str),
-    /// The cluster manager has exited.
-    ManagerExited {
-        /// Its subcommand.
-        subcommand: String,
-        /// Whether it succeeded.
-        succeeded: bool,
-    },
     /// An unexpected error, such as a simulation that could not start.
     Error(String),
 }
@@ -222,12 +212,12 @@ pub struct Page {
     pub playback: Playback,
     /// The layers and highlights of the stage.
     pub staging: Staging,
-    /// The open tab of the inspector.
+    /// The open tab of the Lab's terminal panel.
     pub tab: Tab,
-    /// The Lab's console.
+    /// The terminal.
     pub console: Console,
-    /// The open group of Lab actions.
-    pub group: ActionGroup,
+    /// The menus and sections of the Lab.
+    pub lab: LabControls,
     /// The `CLUSTER NODES` output that the reader pasted last.
     pub pasted_nodes: String,
     /// The open dialog.
@@ -269,9 +259,9 @@ impl Page {
             run: Run::new(start_sim(plan)?),
             playback: Playback::default(),
             staging: Staging::default(),
-            tab: Tab::Node,
+            tab: Tab::Console,
             console: Console::default(),
-            group: ActionGroup::default(),
+            lab: LabControls::default(),
             pasted_nodes: String::new(),
             overlay: None,
             share: ShareContent::default(),
@@ -361,7 +351,6 @@ impl Page {
     pub(crate) fn switch_run(&mut self, sim: Sim) {
         let old = core::mem::replace(&mut self.run, Run::new(sim));
         self.run.branches = old.into_branches();
-        self.tab = Tab::Node;
         self.overlay = None;
         self.after_seek();
     }

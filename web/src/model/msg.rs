@@ -6,8 +6,8 @@ use slotscope_tutorial::{
 };
 
 use super::{
-    ActionGroup, DrillMsg, Export, FormKind, FrameEvent, FrameRequest, LessonStatus, LogMsg,
-    Notice, Overlay, ProgressTransfer, QuickAction, Route, ShareScope, Speed, Tab, TerminalMsg,
+    LabMsg, DrillMsg, Export, FormKind, FrameEvent, FrameRequest, LessonStatus, LogMsg,
+    Notice, Overlay, ProgressTransfer, QuickAction, Route, ShareScope, Speed, Tab, ConsoleMsg,
     VersionMsg,
 };
 use crate::{i18n::Lang, source::report::Report, worker::drill::Focus};
@@ -34,8 +34,8 @@ pub enum Msg {
     QuickAction(QuickAction),
     /// The sides of a partition were confirmed.
     ConfirmPartition,
-    /// Open another group of actions.
-    SelectGroup(ActionGroup),
+    /// A message for the controls of the Lab.
+    Lab(LabMsg),
     /// Show all tools, although the lesson's task needs only some.
     ShowAllTools,
     /// A message for the form of an action.
@@ -46,7 +46,7 @@ pub enum Msg {
     CompareBranch(Option<u32>),
     /// A message for the playback controls.
     Clock(ClockMsg),
-    /// Open a tab of the inspector.
+    /// Open a tab of the Lab's terminal panel.
     SelectTab(Tab),
     /// Ask a node why something has not happened.
     AskWhy(HostIdx, Why),
@@ -119,8 +119,6 @@ pub enum Msg {
     Console(ConsoleMsg),
     /// A message for the lesson.
     Lesson(LessonMsg),
-    /// A message for the terminal of a lesson's task.
-    Terminal(TerminalMsg),
     /// The window was resized.
     Resized {
         /// Whether it now has the width of a phone.
@@ -180,31 +178,6 @@ pub enum ClockMsg {
     },
 }
 
-/// A message for the console.
-#[derive(Clone, Debug)]
-pub enum ConsoleMsg {
-    /// Open and focus the console.
-    Open,
-    /// The input line has changed.
-    Input(String),
-    /// A button appends this text to the line.
-    Append(&'static str),
-    /// Complete the last word.
-    Complete,
-    /// Interrupt the running program (Ctrl-C).
-    Interrupt,
-    /// Run the input line.
-    Submit,
-    /// Run this suggested line.
-    Run(String),
-    /// Recall the previous line of the history.
-    Earlier,
-    /// Recall the next line of the history.
-    Later,
-    /// Switch the following of redirections on or off.
-    ToggleFollowRedirects,
-}
-
 /// A message for the lesson.
 #[derive(Clone, Debug)]
 pub enum LessonMsg {
@@ -236,6 +209,8 @@ pub enum LessonMsg {
     StartOver,
     /// Resume the unfinished task of this screen.
     ResumeTask,
+    /// Returns to the beginning of the attempt on the screen.
+    RetryTask,
     /// Follow the link with this index on the last screen.
     FollowLink(usize),
     /// Copy the shell commands of the lesson.

@@ -284,7 +284,7 @@ impl Page {
             self.playback = Playback { clock_us: self.playback.clock_us, ..Playback::default() };
         }
         self.drills.on_navigate(&route);
-        self.lesson.terminal.reset_shell();
+        self.reset_console();
         self.route = route.clone();
         let mut cmds = route.load(self.settings.lang);
         match route {

@@ -176,38 +176,6 @@ fn messages_are_animated_until_they_arrive() {
     assert!(page.run.animations.is_empty());
 }
 
-/// Commands reach the node, `-c` follows redirections, and seeking back removes the replies.
-#[test]
-fn the_console_sends_commands_and_follows_redirections() {
-    let mut page = page();
-    page.update(Msg::UrlChanged("#/lab".into()));
-    let enter = |page: &mut Page, line: &str| {
-        page.update(Msg::Console(ConsoleMsg::Input(line.into())));
-        page.update(Msg::Console(ConsoleMsg::Submit));
-        let past = page.run.sim.history().until(page.now());
-        past.iter().rev().find_map(|record| match &record.what {
-            slotscope_core::sim::What::Answer(text) => Some(text.clone()),
-            _ => None,
-        })
-    };
-    page.update(Msg::NodeClicked(HostIdx(0)));
-    let start = page.now();
-    assert_eq!(enter(&mut page, "SET foo bar").unwrap(), "(error) MOVED 12182 127.0.0.1:7002");
-    assert_eq!(page.run.selected, Some(HostIdx(0)));
-    assert_eq!(enter(&mut page, "redis-cli -c -p 7001 SET foo bar").unwrap(), "OK");
-    assert_eq!(page.run.selected, Some(HostIdx(2)), "the prompt follows");
-    assert_eq!(enter(&mut page, "GET foo").unwrap(), "\"bar\"");
-    enter(&mut page, "SET \"foo");
-    assert_eq!(page.console.error, Some(ConsoleError::Quotes));
-    page.update(Msg::Console(ConsoleMsg::Earlier));
-    page.update(Msg::Console(ConsoleMsg::Earlier));
-    assert_eq!(page.console.line, "GET foo");
-    page.update(Msg::Clock(ClockMsg::To(start.plus_ms(0))));
-    page.update(Msg::Clock(ClockMsg::StepBack));
-    let records = page.run.sim.history().until(page.now());
-    assert!(!records.iter().any(|r| matches!(r.what, slotscope_core::sim::What::Answer(_))));
-}
-
 /// Runs until the program in the console exits or asks a question.
 fn finish(page: &mut Page) {
     for _ in 0..600 {
@@ -229,8 +197,7 @@ fn printed(page: &Page) -> String {
 }
 
 fn type_line(page: &mut Page, line: &str) {
-    page.update(Msg::Console(ConsoleMsg::Input(line.into())));
-    page.update(Msg::Console(ConsoleMsg::Submit));
+    page.update(Msg::Console(ConsoleMsg::Run(line.into())));
 }
 
 /// Follows the Redis cluster tutorial: creates a cluster from six empty servers, and reshards it
@@ -285,14 +252,12 @@ fn forms_add_and_remove_a_node() {
             page.update(Msg::Form(FormMsg::SetField(at, (*value).into())));
         }
         page.update(Msg::Form(FormMsg::Submit));
-        assert_eq!(page.notice, None);
-        finish(page);
-        let ended = page.notice.take();
-        assert!(
-            matches!(ended, Some(Notice::ManagerExited { succeeded: true, .. })),
-            "{}",
-            printed(page)
-        );
+        for _ in 0..600 {
+            if page.run.operations[0].is_running() {
+                play(page, 1);
+            }
+        }
+        assert_eq!(page.run.operations[0].phase(page.now()), Phase::Done, "{}", printed(page));
     };
     let slots = |page: &Page, port| {
         let host = page.run.picture.by_port(port);

@@ -2,17 +2,17 @@
 
 use slotscope_core::{
     explain::Why,
-    sim::{Action, HostIdx, Terminal, What},
+    sim::HostIdx,
     time::Instant,
 };
 
 use slotscope_tutorial::Layer;
 
 use super::{
-    ClockMsg, Cmd, ConsoleMsg, LessonMsg, Msg, Notice, Overlay, Page, Route, ShareScope, Tab,
-    Theme, Tool, WhyQuestion, console::ConsoleEvent, playback,
+    ClockMsg, Cmd, LabMsg, LessonMsg, Msg, Notice, Overlay, Page, Route, ShareScope,
+    Theme, WhyQuestion, playback,
 };
-use crate::{i18n::Lang, source::ledger};
+use crate::{i18n::Lang, source::{history::MarkKind, ledger}};
 
 /// The interval at which the panels are refreshed during playback.
 pub const REFRESH_INTERVAL_MS: f64 = 100.0;
@@ -89,15 +89,14 @@ impl Page {
             other.animations.remove_finished(screen_ms);
             other.animate_messages(&self.staging, screen_ms, speed, None);
         }
-        let eventful = self.run.sim.history().marks().len() != before.1;
+        // While slots move, an epoch changes in every frame.
+        let mut new_marks = self.run.sim.history().marks().iter().skip(before.1);
+        let eventful = new_marks.any(|mark| mark.kind != MarkKind::Epoch);
         if !eventful && since_refresh_ms < REFRESH_INTERVAL_MS {
             return false;
         }
-        let was_manager_running = self.run.picture.terminal != Terminal::Free;
         self.refresh();
-        if was_manager_running && self.run.picture.terminal == Terminal::Free {
-            self.report_manager_exit();
-        }
+        self.advance_operations();
         if self.lesson.transition.is_none() {
             self.playback.tempo = playback::tempo(
                 self.playback.speed,
@@ -109,32 +108,16 @@ impl Page {
         true
     }
 
-    /// Reports the exit status of the cluster manager, for readers who are not watching the
-    /// console.
-    fn report_manager_exit(&mut self) {
-        let past = self.run.sim.history().until(self.run.picture.now).iter().rev();
-        let good = past.clone().find_map(|record| match record.what {
-            What::Ended { good } => Some(good),
-            _ => None,
-        });
-        let job = past.into_iter().find_map(|record| match &record.what {
-            What::Did(Action::Manage(args)) => Some(args.clone()),
-            _ => None,
-        });
-        if let (Some(good), Some(args)) = (good, job) {
-            self.notice = Some(Notice::ManagerExited {
-                subcommand: crate::source::history::manager_subcommand(&args).into(),
-                succeeded: good,
-            });
-            self.deferred.push(Cmd::CloseNoticeLater);
-        }
-    }
-
     /// Handles a message, and returns its side effects.
     pub fn update(&mut self, msg: Msg) -> Vec<Cmd> {
+        if matches!(msg, Msg::UrlChanged(_) | Msg::SetOverlay(_)) {
+            self.update_lab(LabMsg::LeaveMenu);
+        }
         let cmds = self.dispatch(msg);
         self.sync_twin();
-        let card = self.run.question.filter(|_| self.tab == Tab::Why);
+        self.sync_console();
+        self.advance_operations();
+        let card = self.run.question;
         self.run.update_counterfactual(card, self.playback.playing);
         self.run.update_forecast(card);
         self.plan_next_press();
@@ -165,17 +148,9 @@ impl Page {
                 self.refresh();
             }
             Msg::QuickAction(action) => self.apply_quick_action(action),
-            Msg::ConfirmPartition => {
-                if let Some(groups) = self.run.tool.groups() {
-                    self.run.tool = Tool::None;
-                    self.act(Action::Partition(groups));
-                }
-            }
+            Msg::ConfirmPartition => self.confirm_partition(),
             Msg::AskWhy(host, why) => self.ask(host, why),
-            Msg::WhyPressed => {
-                self.tab = Tab::Why;
-                self.run.ask_about_selection();
-            }
+            Msg::WhyPressed => self.run.ask_about_selection(),
             Msg::OpenCounterfactual => self.open_counterfactual(),
             Msg::FilterLog(host) => self.run.log_filter = host,
             Msg::SelectTab(tab) => self.tab = tab,
@@ -183,10 +158,7 @@ impl Page {
             Msg::ToggleTheme => return vec![self.settings.toggle_theme()],
             Msg::ToggleProjector => self.toggle_projector(),
             Msg::ToggleLanes => self.settings.lanes ^= true,
-            Msg::SelectGroup(group) => {
-                self.group = group;
-                self.run.form = None;
-            }
+            Msg::Lab(msg) => self.update_lab(msg),
             Msg::ShowAllTools => self.show_all_tools(),
             Msg::Form(msg) => self.update_form(msg),
             Msg::SelectBranch(id) => self.go_to_branch(id),
@@ -227,29 +199,7 @@ impl Page {
             Msg::Clock(msg) => self.update_clock(msg),
             Msg::Console(msg) => return self.update_console(msg),
             Msg::Lesson(msg) => return self.update_lesson(msg),
-            Msg::Terminal(msg) => return self.update_terminal(msg),
         }
-        Vec::new()
-    }
-
-    fn update_console(&mut self, msg: ConsoleMsg) -> Vec<Cmd> {
-        let Some(event) = self.console.update(msg, &mut self.run, &self.pasted_nodes) else {
-            return Vec::new();
-        };
-        match event {
-            ConsoleEvent::Opened => {
-                self.tab = Tab::Console;
-                return vec![Cmd::FocusConsole];
-            }
-            ConsoleEvent::Edited => return vec![Cmd::FocusConsole],
-            ConsoleEvent::Interrupted => {}
-            ConsoleEvent::Answered => self.playback.playing = true,
-            ConsoleEvent::Executed { needs_time } => {
-                self.tab = Tab::Console;
-                self.playback.playing |= needs_time;
-            }
-        }
-        self.refresh();
         Vec::new()
     }
 
@@ -320,6 +270,7 @@ impl Page {
             ClockMsg::ToRecord(seq, at) => {
                 self.pause_at(at);
                 self.open_card(seq);
+                self.lab.focus_card();
                 if let Some(host) = self.run.sim.history().record(seq).and_then(|r| r.host) {
                     self.run.selected = Some(host);
                 }
@@ -334,7 +285,6 @@ impl Page {
 
     pub(super) fn pause_at(&mut self, at: Instant) {
         self.playback.playing = false;
-        self.run.equivalent_commands.clear();
         self.run.sim.seek(at);
         self.after_seek();
     }
@@ -349,10 +299,6 @@ impl Page {
 
     fn open_card(&mut self, seq: u64) {
         self.run.question = Some(self.run.card_for(seq));
-        // Do not leave a tab that the reader has chosen.
-        if self.tab == Tab::Node {
-            self.tab = Tab::Why;
-        }
     }
 
     fn ask_loss(&mut self, app: u16, write: u64) {
@@ -363,7 +309,7 @@ impl Page {
         };
         let cause = ledger::loss_cause(history, &self.run.picture, &lost);
         self.run.question = Some(WhyQuestion::LostWrite(app, write));
-        self.tab = Tab::Why;
+        self.lab.focus_card();
         if let Some((at, ..)) = cause {
             self.pause_at(at);
         }
@@ -371,7 +317,7 @@ impl Page {
 
     fn ask(&mut self, host: HostIdx, why: Why) {
         self.run.question = Some(WhyQuestion::Question(host, why));
-        self.tab = Tab::Why;
+        self.lab.focus_card();
     }
 
     fn set_lang(&mut self, lang: Lang) -> Vec<Cmd> {

@@ -333,12 +333,6 @@ pub fn value_of_input(event: &yew::InputEvent) -> String {
     value.and_then(|value| value.as_string()).unwrap_or_default()
 }
 
-/// The value of the field in which a key was pressed.
-pub fn value_of_key(event: &KeyboardEvent) -> String {
-    let target = event.target().and_then(|t| t.dyn_into::<HtmlInputElement>().ok());
-    target.map(|input| input.value()).unwrap_or_default()
-}
-
 /// Selects the text of a field, so that typing replaces it.
 pub fn select_all(event: &yew::FocusEvent) {
     if let Some(input) = event.target().and_then(|t| t.dyn_into::<HtmlInputElement>().ok()) {

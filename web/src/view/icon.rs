@@ -17,6 +17,14 @@ pub enum Icon {
     Next,
     /// A chevron that points down.
     Expand,
+    /// Two sheets.
+    Copy,
+    /// A cross.
+    Close,
+    /// A tick.
+    Check,
+    /// An arrow that turns back.
+    Retry,
 }
 
 impl Icon {
@@ -28,6 +36,10 @@ impl Icon {
             Self::More => "M3 7.5v1h-1v-1zM8.5 7.5v1h-1v-1zM14 7.5v1h-1v-1z",
             Self::Menu => "M2 4h12M2 8h12M2 12h12",
             Self::Next => "M3 8h10M9 4l4 4-4 4",
+            Self::Retry => "M2.5 2.5V6H6M2.9 6a5.5 5.5 0 1 1-.3 3",
+            Self::Check => "m3 8.5 3.5 3.5L13 4.5",
+            Self::Copy => "M5.5 5.5H14V14H5.5zM10.5 3V2H2v8.5h1",
+            Self::Close => "m4 4 8 8M12 4l-8 8",
             Self::Expand => "m4 6 4 4 4-4",
         };
         html! { <svg class="site-icon" viewBox="0 0 16 16" aria-hidden="true"><path {d} /></svg> }

@@ -3,7 +3,7 @@
 use yew::KeyboardEvent;
 
 use crate::{
-    model::{ClockMsg, ConsoleMsg, LessonMsg, Msg, Overlay, Page, QuickAction, Route, Tab},
+    model::{ClockMsg, ConsoleMsg, LabMsg, LessonMsg, Section, Msg, Overlay, Page, QuickAction, Route, Tab},
     platform,
     source::picture,
 };
@@ -68,7 +68,7 @@ pub(super) fn shortcut_message(event: &KeyboardEvent, page: &Page) -> Option<Msg
         "End" => Msg::Clock(ClockMsg::ToEnd),
         "ArrowDown" => Msg::NodeFocused(picture::host((selected + 1) % count)),
         "ArrowUp" => Msg::NodeFocused(picture::host((selected + count - 1) % count)),
-        "Enter" => Msg::SelectTab(Tab::Node),
+        "Enter" => Msg::Lab(LabMsg::ToggleSection(Section::Knowledge)),
         "e" => Msg::NextObserver { reset: false },
         "E" => Msg::NextObserver { reset: true },
         "w" | "W" => Msg::WhyPressed,

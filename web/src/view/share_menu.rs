@@ -28,7 +28,7 @@ pub fn share_menu(w: &Messages, content: &ShareContent, callbacks: ShareCallback
                 <label for={id.clone()}><b>{ w.format(label, &[]) }</b>{ w.format(about, &[]) }</label>
                 <input id={id.clone()} readonly=true />
                 <button
-                    class="site-button" data-testid={name} data-share-copy={is_plain.then_some(id)}
+                    class="site-button" data-testid={name} data-copied={w.format(&format!("{label}-copied"), &[])} data-share-copy={is_plain.then_some(id)}
                     popovertarget={(!is_plain).then_some("share-menu")} {onclick}
                 >{ t!(w, "share-copy") }</button>
             </>
@@ -41,7 +41,7 @@ pub fn share_menu(w: &Messages, content: &ShareContent, callbacks: ShareCallback
             </button>
             <div
                 class="share-menu" id="share-menu" popover="auto" data-link={content.link.clone()} data-embed={content.embed.clone()}
-                data-picture={content.picture.clone()} data-copied={t!(w, "share-copied")} data-failed={t!(w, "share-failed")}
+                data-picture={content.picture.clone()} data-failed={t!(w, "share-failed")}
             >
                 if content.reveals_addresses { <p class="share-warning">{ t!(w, "notice-addresses") }</p> }
                 <div class="share-field">{ field("share", "share-link", "share-link-about", callbacks.on_copy_link) }</div>
@@ -51,7 +51,7 @@ pub fn share_menu(w: &Messages, content: &ShareContent, callbacks: ShareCallback
                 <div class="share-picture">
                     <p><b>{ t!(w, "share-picture") }</b>{ t!(w, "share-picture-about") }</p>
                     <img alt={t!(w, "share-picture")} />
-                    <button class="site-button" data-share-picture="copy">{ t!(w, "share-copy-picture") }</button>
+                    <button class="site-button" data-share-picture="copy" data-copied={t!(w, "share-picture-copied")}>{ t!(w, "share-copy-picture") }</button>
                     <button class="site-button" data-share-picture="png">{ "PNG" }</button>
                     <button class="site-button" data-share-picture="svg">{ "SVG" }</button>
                     if let Some(onclick) = callbacks.on_more {

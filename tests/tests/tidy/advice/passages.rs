@@ -141,7 +141,8 @@ fn rows(text: &str, has_code: bool) -> Vec<Passage> {
 /// and tasks, which play in the simulator.
 fn markdown(text: &str) -> Vec<Passage> {
     // What a task says about the reader's run.
-    static OUTCOME: LazyLock<Regex> = LazyLock::new(|| Regex::new(r"\[[^\]\n]*\]\(<if:").unwrap());
+    static OUTCOME: LazyLock<Regex> =
+        LazyLock::new(|| Regex::new(r"\[[^\]\n]*\]\(<(?:if|passed|failed):").unwrap());
     let text = OUTCOME.replace_all(text, "");
     let mut all: Vec<Passage> = Vec::new();
     let (mut block, mut kind, mut continues) = (None, Kind::Text, false);

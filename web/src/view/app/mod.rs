@@ -13,13 +13,13 @@ use yew::prelude::*;
 use self::settings::settings;
 use super::{
     ViewContext, class_bridge::ClassBridge, dispatch::Dispatch, drills, explain, files, keys,
-    line_input, shell,
+    shell, terminal,
 };
 use crate::{
     i18n::{Lang, Messages},
     model::{
-        ClockMsg, Cmd, DRILLS_KEY, DrillMsg, LessonMsg, LessonStatus, Links, LogMsg, Msg, Notice,
-        Page, Progress, ProgressTransfer, Query, Recall, Route, Run, Tab, TerminalMsg, WhyQuestion,
+        ClockMsg, Cmd, ConsoleMsg, DRILLS_KEY, DrillMsg, LessonMsg, LessonStatus, Links, LogMsg,
+        Msg, Notice, Page, Progress, ProgressTransfer, Query, Route, Run, Tab, WhyQuestion,
         fragment_to_url,
     },
     paint,
@@ -54,6 +54,8 @@ pub(crate) enum Event {
     Stored(String),
     /// A key was pressed.
     Key(KeyboardEvent),
+    /// The stage has this new size.
+    StageResized((u16, u16)),
     /// A frame is due.
     Frame(f64),
     /// A press that was delayed until the busy state was rendered.
@@ -62,8 +64,6 @@ pub(crate) enum Event {
     MessagesLoaded(Lang, String),
     /// The reader has added log files.
     LogFilesAdded(Vec<platform::UserFile>),
-    /// An arrow key in the line beside a task.
-    RecallLine(Recall),
 }
 
 /// The Fluent source of the reader's language.
@@ -88,6 +88,8 @@ pub(crate) struct App {
     last_refresh: f64,
     /// The canvas shows something.
     painted: bool,
+    /// The page was rendered since the last frame. Nothing else changes the canvas of a paused run.
+    was_rendered: bool,
     /// The console's line gets the focus as soon as it is on the page.
     focus_console: bool,
     /// A dialog is open.
@@ -149,6 +151,7 @@ impl Component for App {
         platform::on_resize(move |narrow| link.send_message(Event::Page(Msg::Resized { narrow })));
         let link = ctx.link().clone();
         platform::on_key(move |key| link.send_message(Event::Key(key)));
+        terminal::connect(ctx.link().callback(|msg| Event::Page(Msg::Console(msg))));
         let class_bridge = ClassBridge::new(
             ctx.link().callback(|request| Event::Page(Msg::FrameRequest(request))),
         );
@@ -168,6 +171,7 @@ impl Component for App {
             last_frame: now,
             last_refresh: now,
             painted: false,
+            was_rendered: false,
             focus_console: false,
             has_dialog: false,
             pending_writes: BTreeMap::new(),
@@ -179,7 +183,7 @@ impl Component for App {
             shows_situations: false,
             repair: None,
             class_bridge,
-            read: (0, Tab::Node, None, 0),
+            read: (0, Tab::Console, None, 0),
         }
     }
 
@@ -187,6 +191,7 @@ impl Component for App {
         let Some(event) = self.class_bridge.filter(event, &self.page) else { return false };
         match event {
             Event::Frame(ms) => {
+                self.measure_stage(ctx);
                 let redraw = self.frame(ms);
                 for cmd in core::mem::take(&mut self.page.deferred) {
                     self.execute(ctx, cmd);
@@ -212,6 +217,10 @@ impl Component for App {
                 }
             }
             Event::LinkClicked(fragment) => self.navigate(ctx, fragment),
+            Event::StageResized(size) => {
+                self.page.settings.stage_size = Some(size);
+                self.page.refresh();
+            }
             Event::ShareOpened => self.prepare_share(),
             Event::Leaving => {
                 for (key, (value, _)) in core::mem::take(&mut self.pending_writes) {
@@ -239,10 +248,6 @@ impl Component for App {
             Event::Page(msg) => self.dispatch(ctx, msg),
             Event::LogFilesAdded(files) if files.is_empty() => return false,
             Event::LogFilesAdded(files) => self.add_log_files(ctx, files),
-            Event::RecallLine(direction) => {
-                line_input::replace_with(|_| self.page.recall_line(direction));
-                return false;
-            }
             Event::MessagesLoaded(lang, text) => {
                 if lang == self.requested_lang {
                     self.messages = Messages::parse(lang, text);
@@ -266,6 +271,7 @@ impl Component for App {
     }
 
     fn rendered(&mut self, ctx: &Context<Self>, _: bool) {
+        self.was_rendered = true;
         self.replace_prerendered(ctx);
         self.sync_address();
         self.class_bridge.sync(&self.page, &self.messages);
@@ -281,6 +287,7 @@ impl Component for App {
             ("data-motion", if settings.reduced_motion { "reduced" } else { "full" }),
             ("data-screen-kind", self.page.route.id()),
         ]);
+        self.measure_stage(ctx);
         if let Some(focus) = self.drill_reveal.take() {
             drills::reveal(focus, settings.narrow);
         }
@@ -289,12 +296,8 @@ impl Component for App {
         if self.read != read {
             self.read = read;
             platform::scroll_to_top(".text-column");
-            platform::scroll_to_top(".reading");
-            // Show the newest reply.
-            platform::scroll_to_end(".terminal");
-            platform::scroll_to_end(".text-column:has(.typing :focus)");
-            // On a phone the terminal lies below the buttons, and a task is about its answer.
-            platform::scroll_to_end(".text-column:has(.terminal.steady:not(.empty)):has(.picked)");
+            platform::scroll_to_top(".lab-body");
+            platform::scroll_to_end(".terminal-log");
         }
         let is_situations =
             matches!(page.route, Route::Situations { .. }) && !page.situations.is_empty();
@@ -308,20 +311,38 @@ impl Component for App {
             platform::scroll_to("repairs-title");
         }
         let has_dialog = page.overlay.is_some();
+        if let Some(id) = self.page.lab.focus.take() {
+            if self.page.settings.narrow && id == crate::model::PANEL_ID {
+                // Focusing alone would centre the panel, and push the stage out of sight.
+                platform::scroll_to(&id);
+            }
+            // The panel is gone if an action has nothing to report.
+            platform::focus_id(if platform::exists(&format!("#{id}")) {
+                &id
+            } else {
+                "lab-actions"
+            });
+        }
         if has_dialog && !core::mem::replace(&mut self.has_dialog, has_dialog) {
             // Focus the dialog, so that Page Down scrolls it.
             platform::focus_id("overlay-close");
         }
         self.has_dialog = has_dialog;
         if core::mem::take(&mut self.focus_console) {
-            // If the form for a pasted cluster is open, its field gets the focus.
-            let id = if self.page.run.form.is_some() { "own" } else { "console-line" };
-            platform::focus_id(id);
+            platform::focus_id(terminal::INPUT_ID);
         }
     }
 }
 
 impl App {
+    /// Reports a change of the stage's size, which depends on the window and on the terminal.
+    fn measure_stage(&self, ctx: &Context<Self>) {
+        let size = self.canvas.cast().and_then(|canvas| paint::size_of(&canvas));
+        if let Some(size) = size.filter(|size| Some(*size) != self.page.settings.stage_size) {
+            ctx.link().send_message(Event::StageResized(size));
+        }
+    }
+
     fn frame(&mut self, ms: f64) -> bool {
         let passed = ms - self.last_frame;
         self.last_frame = ms;
@@ -332,7 +353,9 @@ impl App {
         if redraw {
             self.last_refresh = ms;
         }
-        self.paint(ms);
+        if core::mem::take(&mut self.was_rendered) || self.page.playback.playing {
+            self.paint(ms);
+        }
         redraw
     }
 
@@ -450,7 +473,7 @@ impl App {
             Cmd::ReplaceFragment(fragment) => location::replace(&self.links, &fragment),
             Cmd::RevealDrillOutput(focus) => self.drill_reveal = Some(focus),
             Cmd::RunLine(job) => {
-                let respond = |result| Event::Page(Msg::Terminal(TerminalMsg::Response(result)));
+                let respond = |result| Event::Page(Msg::Console(ConsoleMsg::Response(result)));
                 self.shell_worker.send(*job, ctx.link().callback(respond));
             }
             Cmd::Download(name, text) => platform::download(&name, text.as_bytes()),
