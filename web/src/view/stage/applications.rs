@@ -101,7 +101,10 @@ pub(super) fn connections(
     });
     let lines = lines.map(|(from, to)| {
         let d = arc::detour_from_point(&cx.run.scene, from, to).unwrap_or_else(|| {
-            space.avoid_line(from, to);
+            // In the Lab, every server has a label. Beside their servers, they would run together.
+            if !cx.page.route.shows_all() {
+                space.avoid_line(from, to);
+            }
             format!("M{:.1} {:.1}L{:.1} {:.1}", from.0, from.1, to.0, to.1)
         });
         html! { <path class="wire" {d} /> }
