@@ -14,6 +14,10 @@ lab-size-about = { $n } 主 { $n } 从
 lab-start-over = 新建集群，重新开始
 lab-situations = 打开预设场景
 lab-n-of = { $n }/{ $of }
+lab-whole-cluster = 查看整个集群
+lab-role-stopped = 已宕机
+lab-role-master = 主节点
+lab-role-replica = 从节点
 lab-none = 无
 lab-pfail = 疑似下线
 lab-fail = 已下线
@@ -480,7 +484,10 @@ result-lossy = { $a } 和 { $b } 之间的丢包率已设为 { $c }%
 result-one-way = { $a } 发往 { $b } 的消息已阻断
 result-machine = 已杀掉 { $a } 和 { $b }
 result-own-machine = 已杀掉 { $a } 上的所有节点
-result-setting = { $c } 已设为 { $a }
+result-setting = { $c } 已设为 { $c ->
+    [cluster-node-timeout] { $a } 毫秒
+   *[other] { $a }
+  }
 result-setting-note = CONFIG SET 的修改在节点重启后失效。
 result-rule = 已在关闭该规则后重放
 result-rule-note = 点「对比分支」可与原来的运行并排查看。

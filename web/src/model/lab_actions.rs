@@ -191,7 +191,7 @@ impl Form {
         let values = match asks {
             FormKind::Reshard => {
                 let from = master.or_else(|| other(None, Some(Role::Voter)));
-                let empty = other(from, Some(Role::Empty)).filter(|at| picture.is_up(*at));
+                let empty = with(Role::Empty).find(|at| page.run.require_member(*at).is_ok());
                 let to = empty.or_else(|| other(from, Some(Role::Voter)));
                 let slots = from.map_or(1, |from| page.run.slot_count(from).min(1000));
                 let migration_mode = (page.run.setting("slotscope-like") == "valkey-9")

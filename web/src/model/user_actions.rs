@@ -36,7 +36,7 @@ impl Page {
             Tool::None => {
                 self.run.selected = if self.run.selected == Some(host) { None } else { Some(host) };
                 // The results were about another node. A lost write stays, so that it can be rescued.
-                self.run.operations.retain(Operation::is_running);
+                self.run.operations.retain(Operation::needs_attention);
                 self.run.question.take_if(|card| !matches!(card, WhyQuestion::LostWrite(..)));
                 self.run.form = None;
             }
@@ -170,7 +170,8 @@ impl Page {
     }
 
     fn toggle_partition_tool(&mut self) {
-        let side = |host| if self.run.selected == Some(host) { Side::Far } else { Side::Near };
+        let running = self.run.selected.filter(|host| self.run.picture.is_up(*host));
+        let side = |host| if running == Some(host) { Side::Far } else { Side::Near };
         self.run.tool = match self.run.tool {
             Tool::Partition(_) => Tool::None,
             Tool::None | Tool::Link(_) | Tool::PickNode(_) => {
@@ -184,7 +185,7 @@ impl Page {
         run.save_card();
         // The steps of one operation are undone together.
         let last_change = run.sim.world().journal().iter().rfind(|it| it.action.is_mutating());
-        if let [operation] = run.operations.as_slice()
+        if let [.., operation] = run.operations.as_slice()
             && let Some((first, last)) = operation.acted
             && first < last.min(run.sim.now())
             && last_change.is_some_and(|change| change.at <= last)

@@ -82,6 +82,8 @@ pub enum LabMsg {
     Retry,
     /// Close the form, the tool and the results.
     ClosePanel,
+    /// Show the whole cluster instead of the selected server.
+    Deselect,
     /// Close the Why card.
     CloseCard,
     /// Move the applications to the other side of the planned partition.
@@ -165,6 +167,11 @@ impl Page {
                     self.lab.focus_actions();
                 }
             }
+            LabMsg::Deselect => {
+                self.cancel_input();
+                self.run.selected = None;
+                self.lab.focus_actions();
+            }
             LabMsg::CloseCard => {
                 self.run.question = None;
                 self.lab.focus_actions();
@@ -189,7 +196,7 @@ impl Page {
     fn press_action(&mut self, action: LabAction, menu: Option<Menu>) {
         let was_open = self.is_open(action) && menu.is_none();
         self.cancel_input();
-        self.run.operations.retain(Operation::is_running);
+        self.run.operations.retain(Operation::needs_attention);
         (self.lab.menu, self.lab.is_panel_in_menu) = (menu, menu.is_some());
         match action {
             _ if was_open => return,

@@ -188,6 +188,13 @@ impl Operation {
         self.result.is_none()
     }
 
+    /// Whether it stays on the screen when the user turns to something else. The manager can fail
+    /// long after the press, so its failure stays until it is closed.
+    pub(in crate::model) fn needs_attention(&self) -> bool {
+        let has_failed = matches!(&self.result, Some((_, Err(it))) if *it != Problem::Interrupted);
+        self.is_running() || has_failed && self.uses_manager()
+    }
+
     /// Whether it has runs of the manager still to finish.
     #[must_use]
     pub fn is_running_manager(&self) -> bool {

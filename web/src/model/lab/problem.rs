@@ -36,7 +36,7 @@ pub enum Problem {
     Busy,
     /// A slot migration was left unfinished.
     OpenSlots,
-    /// The sides of a partition disagree about the owner of some slots.
+    /// A partition keeps new servers out, or its sides disagree about the owner of some slots.
     SplitBrain,
     /// No server owns slots.
     NoCluster,
@@ -87,6 +87,9 @@ impl Run {
             Quick(Q::StopApp) => picture.ledgers.iter().all(|it| it.over).then_some(Problem::NoApp),
             Quick(Q::Create) if nodes.iter().filter(|it| it.up).count() < MASTERS_MIN => {
                 Some(Problem::TooFewServers)
+            }
+            Quick(Q::AddShard | Q::Join) | Form(F::AddNode) if self.scene.is_partitioned() => {
+                Some(Problem::SplitBrain)
             }
             Quick(Q::Create | Q::Fix) | Form(F::RemoveNode) => self.manager_obstacle(),
             Quick(Q::AddShard | Q::Rebalance | Q::Join) | Form(F::Reshard) => {

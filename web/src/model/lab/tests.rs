@@ -190,3 +190,25 @@ fn every_form_with_its_defaults_reports_success() {
         assert_eq!(finish(&mut page), None, "{kind:?}");
     }
 }
+
+#[test]
+fn a_shard_is_not_added_during_a_partition() {
+    let mut page = lab();
+    press(&mut page, QuickAction::Partition, Some(3));
+    page.update(Msg::ConfirmPartition);
+    press(&mut page, QuickAction::AddShard, None);
+    assert_eq!((finish(&mut page), page.run.picture.hosts.len()), (Some(Problem::SplitBrain), 6));
+}
+
+#[test]
+fn a_late_failure_stays_until_it_is_closed() {
+    let mut page = lab();
+    submit(&mut page, FormKind::Reshard, &["1000", "7000", "7001"]);
+    page.act(Action::Kill(HostIdx(1)));
+    let problem = finish(&mut page).unwrap();
+    page.update(Msg::NodeClicked(HostIdx(3)));
+    press(&mut page, QuickAction::Freeze, Some(3));
+    assert_eq!(finish(&mut page), Some(problem));
+    page.update(Msg::Lab(LabMsg::ClosePanel));
+    assert_eq!(page.run.operations, []);
+}

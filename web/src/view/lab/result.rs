@@ -6,7 +6,7 @@ use super::{CROSS, TICK, form::ARGUMENTS, line_icon, problem};
 use crate::{
     model::{LabMsg, Msg, Operation, Phase, Problem, QuickAction},
     t,
-    view::ViewContext,
+    view::{ViewContext, terminal::answer_link},
 };
 
 /// Renders an operation as it is at the moment on the screen.
@@ -81,7 +81,7 @@ fn failure(cx: ViewContext<'_>, operation: &Operation, problem: &Problem) -> Htm
     html! {
         <>
             <p>{ problem::describe(cx, problem) }</p>
-            if let Problem::Rejected(line) | Problem::ManagerFailed(line) = problem { <code>{ line }</code> }
+            if let Problem::Rejected(line) | Problem::ManagerFailed(line) = problem { <code>{ line }</code>{ answer_link(cx, line) } }
             if let Some(cause) = &cause { <p>{ problem::describe(cx, cause) }</p> }
             <div class="lab-buttons">
                 { for problem::remedy(cx, cause.as_ref().unwrap_or(problem)) }

@@ -5,6 +5,7 @@ use yew::prelude::*;
 
 use crate::{
     model::{LabMsg, Msg, QuickAction, Side, Tool},
+    scene::Role,
     t,
     view::ViewContext,
 };
@@ -28,9 +29,15 @@ pub(super) fn server_picker(cx: ViewContext<'_>) -> Option<Html> {
     };
     let server = |host| {
         let port = cx.run.picture.port(host).to_string();
+        let role = cx.run.scene.node(host).map(|node| match node.role {
+            _ if !node.up => t!(w, "lab-role-stopped"),
+            Role::Voter | Role::Empty | Role::Standalone => t!(w, "lab-role-master"),
+            Role::Replica => t!(w, "lab-role-replica"),
+            Role::Sentinel => "Sentinel".into(),
+        });
         html! {
             <button data-testid="pick" data-port={port.clone()} aria-pressed={is_chosen(host).to_string()} onclick={cx.on(Msg::NodeClicked(host))}>
-                { port }
+                { port }{ " " }<small>{ for role }</small>
             </button>
         }
     };

@@ -5,6 +5,7 @@ use yew::prelude::*;
 
 use super::actions::selected;
 use crate::{
+    model::{LabMsg, Msg},
     scene::{NodeGlyph, Role},
     t,
     view::{ViewContext, sentence, shard_letter, status},
@@ -59,6 +60,7 @@ pub(super) fn subject(cx: ViewContext<'_>) -> Html {
         <p class="lab-subject">
             <i class={ViewContext::shard_class(node.shard)} />
             { t!(w, id, port = node.port.to_string(), shard = shard_letter(node.shard)) }
+            <button class="link" data-testid="deselect" onclick={cx.on(Msg::Lab(LabMsg::Deselect))}>{ t!(w, "lab-whole-cluster") }</button>
         </p>
     }
 }
