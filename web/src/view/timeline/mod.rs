@@ -26,7 +26,7 @@ use crate::{
 /// The distance between the ticks of writes.
 const WRITE_SPACING: u64 = 8;
 /// The room for one label, as in `timeline.css`.
-const LABEL_WIDTH: u64 = 240;
+const LABEL_WIDTH: u64 = 290;
 /// The width of the timeline in drawing units.
 const WIDTH: u64 = 1000;
 /// Marks closer than this overlap, and the more important one is drawn on top.
