@@ -14,7 +14,6 @@ all-keys = all keys · { $port }
 application-of = application, slot { $slot }
 your-program = your program
 your-servers = Your servers
-done-by = commands used
 process = process
 process-dead = crashed
 operating-system = operating system
@@ -71,6 +70,7 @@ stage-old-master = old master
 stage-owns-slot = owns the slot
 stage-election-delay = election delay
 stage-slots-seen-by = The slot bar and the servers show what { $port } knows
+stage-seen-by = All as { $port } sees it
 stage-offset = offset
 stage-node-stale = { $port }: old master, does not know yet that it was replaced
 

@@ -49,7 +49,7 @@ choice-correct = 正确答案
 choice-yours-correct = 答对了
 choice-was-right = 回答正确。答案是：{ $answer }
 choice-was-wrong = 回答错误。正确答案是：{ $answer }
-lesson-another-case = 换个情况再试
+lesson-another-case = 再做一道类似的题
 sort-right = 答对了，刚才那条属于「{ $column }」
 sort-wrong = 不对，这一条不属于「{ $column }」
 

@@ -14,7 +14,6 @@ all-keys = 全部的键 · { $port }
 application-of = 应用，写 { $slot } 号槽
 your-program = 你的程序
 your-servers = 你的服务器
-done-by = 执行的命令
 process = 进程
 process-dead = 已崩溃
 operating-system = 操作系统
@@ -70,6 +69,7 @@ stage-old-master = 旧主节点
 stage-owns-slot = 持有该槽
 stage-election-delay = 选举延迟
 stage-slots-seen-by = 图中的槽和节点都是 { $port } 的视角
+stage-seen-by = 全图为 { $port } 的视角
 stage-offset = 偏移量
 stage-node-stale = { $port }：旧主节点，还不知道槽已被接管
 

@@ -16,6 +16,8 @@ use super::{
 pub const REPLICA_SCALE: f64 = 0.88;
 /// A smaller glyph has no room for its port.
 const LABELLED_RADIUS_MIN: f64 = 16.0;
+/// A phone's stage grows until a star or a ring has room for masters of about this radius.
+const PHONE_RADIUS: f64 = 23.0;
 /// The least distance between the centres of two servers, in radii.
 const SPACING: f64 = 2.7;
 /// The number of arms of the star, and the most servers in each.
@@ -100,6 +102,7 @@ struct Grid {
     /// The vertical distance from the topmost to the lowest place.
     span: f64,
     radius: f64,
+    phone_height: f64,
 }
 
 impl Grid {
@@ -113,7 +116,10 @@ impl Grid {
         let label = (room.height - 2.0 * margin - least * radius).min(frame.font_size);
         let span = (room.height - 2.0 * margin - label).min(most * radius);
         let top = (frame.centre.1 - span / 2.0).min(room.bottom() - margin - label - span);
-        Self { origin: (room.centre().0, top.max(room.y + margin)), column_width, span, radius }
+        let reserved = room.y + frame.size.1 - frame.floor;
+        let phone_height = (reserved + (least + SPACING) * PHONE_RADIUS).round();
+        let origin = (room.centre().0, top.max(room.y + margin));
+        Self { origin, column_width, span, radius, phone_height }
     }
 
     /// Each seat is a column, counted from the middle, and a fraction of the span.
@@ -121,7 +127,7 @@ impl Grid {
         let (x, y) = self.origin;
         let place = |(column, down): Point| (x + column * self.column_width, y + down * self.span);
         let places = seats.map(|(host, seat)| (host, place(seat))).collect();
-        Layout { places, radius: self.radius, ..Layout::default() }
+        Layout { places, radius: self.radius, has_rows: false, phone_height: self.phone_height }
     }
 }
 
@@ -226,7 +232,7 @@ fn rows(frame: &Frame, groups: &Groups) -> Layout {
     });
     // Leave room for a label beside or below each server.
     let label = frame.label_size();
-    let with_label = ((width - label * 8.0).max(height - label * 1.6) / 2.5).max(19.0);
+    let with_label = ((width - label * 8.0).max(height - label * 1.6) / 2.5).max(21.0);
     let phone_length = longest.min(PHONE_COLUMNS);
     let phone_rows = split(groups, phone_length).len().div_ceil(PHONE_COLUMNS / phone_length);
     Layout {

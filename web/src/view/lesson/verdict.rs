@@ -1,6 +1,6 @@
 //! The card below a task's buttons: how the attempt stands, why, and what the reader can do next.
 
-use slotscope_tutorial::{Check, Press, Screen, Stop, lesson::TaskState};
+use slotscope_tutorial::{Check, Press, Screen, Span, Stop, lesson::TaskState};
 use yew::prelude::*;
 
 use super::{buttons, checks, controls, explain_last_error, next_links};
@@ -70,7 +70,7 @@ fn headline_and_reason(
     let error = explain_last_error(cx, stop).filter(|_| verdict.state == TaskState::Open);
     let text = html! {
         if let Some(reason) = reason {
-            <p>{ reason }</p>
+            <p>{ spans(cx, stop, &vec![Span::Text { text: reason.into() }]) }</p>
         } else {
             if verdict.state == TaskState::Failed { <p>{ checks::damage(cx) }</p> }
             if let Some(error) = error { <p data-testid="gloss">{ error }</p> }

@@ -209,14 +209,8 @@ fn note(cx: ViewContext<'_>, space: &mut FreeSpace) -> Option<Html> {
     } else {
         let port = cx.run.picture.port(cx.run.scene.viewpoint?);
         let names_slots = cx.page.staging.shows(&Layer::Ruler) && !cx.page.staging.sparse;
-        (
-            "eyes",
-            t!(
-                w,
-                if names_slots { "stage-slots-seen-by" } else { "eyes-of" },
-                port = port.to_string()
-            ),
-        )
+        let id = if names_slots { "stage-slots-seen-by" } else { "stage-seen-by" };
+        ("eyes", t!(w, id, port = port.to_string()))
     };
     let (line, right) = (Line::new(Style::Strong, text), frame.ruler.0 + frame.ruler.2);
     let size = text::size(frame, std::slice::from_ref(&line));

@@ -100,10 +100,14 @@ impl<'a> Requests<'a> {
                 .flat_map(|line| line.wrap(frame, ems * frame.code_size()))
                 .collect::<Vec<_>>()
         });
+        let mut subjects = [shaft, node::extent(cx, self.node)];
+        // On a small stage, a label beside the arrow would seem to belong to another server.
+        if cx.page.staging.sparse {
+            subjects.reverse();
+        }
         let beside = forms.iter().find_map(|form| {
             let size = text::size(frame, form);
-            let candidates =
-                [shaft, node::extent(cx, self.node)].map(|subject| space.around(subject, size));
+            let candidates = subjects.map(|subject| space.around(subject, size));
             let is_clear = |place: &Rect| !place.grown(SIDE_OFFSET).is_crossed_by(from, to);
             Some((space.place(candidates.into_iter().flatten().filter(is_clear))?, form))
         });

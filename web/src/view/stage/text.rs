@@ -133,11 +133,17 @@ pub(super) fn draw(frame: &Frame, lines: &[Line], place: Rect, subject_x: f64) -
         (0.5, "middle")
     };
     let mut top = place.y;
-    let draw_line = |line: &Line| {
-        let (width, height, padding) = (line.width(frame), line.height(frame), line.padding());
+    // The lines of a wrapped reply share one chip, which is drawn with the first of them.
+    let groups = lines.chunk_by(|one, next| one.padding() > 0.0 && next.padding() > 0.0);
+    let rows = groups.flat_map(|group| {
+        group.iter().enumerate().map(move |(n, line)| (line, (n == 0).then_some(group)))
+    });
+    let draw_line = |(line, group): (&Line, Option<&[Line]>)| {
+        let (height, padding) = (line.height(frame), line.padding());
         let text_x = place.x + padding + (place.width - 2.0 * padding) * alignment;
         let baseline = top + padding / 2.0 + (height - padding) * 0.78;
-        let chip = (padding > 0.0).then(|| {
+        let chip = group.filter(|_| padding > 0.0).map(|group| {
+            let (width, height) = size(frame, group);
             let left = place.x + (place.width - width) * alignment;
             let [x, y, width, height] =
                 [left, top + 1.0, width, height - 2.0].map(|n| format!("{n:.1}"));
@@ -147,11 +153,11 @@ pub(super) fn draw(frame: &Frame, lines: &[Line], place: Rect, subject_x: f64) -
         html! {
             <>
                 { for chip }
-                <text class="stage-label" x={format!("{text_x:.1}")} y={format!("{baseline:.1}")} text-anchor={anchor} data-testid={line.test_id}>
+                <text class={classes!("stage-label", (padding > 0.0).then_some("stage-on-chip"))} x={format!("{text_x:.1}")} y={format!("{baseline:.1}")} text-anchor={anchor} data-testid={line.test_id}>
                     { for line.parts.iter().map(|(style, text)| html! { <tspan class={style.class()}>{ text }</tspan> }) }
                 </text>
             </>
         }
     };
-    lines.iter().map(draw_line).collect()
+    rows.map(draw_line).collect()
 }

@@ -96,7 +96,7 @@ pub(super) fn format_command(cx: ViewContext<'_>, exchange: &CommandExchange) ->
 /// Truncates a reply, keeping the start because an error's code comes first.
 pub(super) fn truncate_reply(cx: ViewContext<'_>, reply: &str, max_chars: usize) -> String {
     let sparse = cx.page.staging.sparse;
-    let max_chars = if sparse { max_chars.min(34) } else { max_chars };
+    let max_chars = if sparse { max_chars.min(46) } else { max_chars };
     if reply.lines().count() > 1 {
         return t!(cx.messages, "answer-lines");
     }
