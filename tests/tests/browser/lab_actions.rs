@@ -125,7 +125,7 @@ fn cluster_tutorial_works_in_the_console() {
         wait_for_replica(&page, "7004", "7000").await;
 
         run_line(&page, "redis-cli -c -p 7000 SET foo bar").await;
-        wait_for_output(&page, "127.0.0.1:7002> SET foo bar").await;
+        wait_for_output(&page, "Redirected to slot [12182] located at 127.0.0.1:7002").await;
         run_line(&page, "redis-cli -c -p 7000 GET foo").await;
         wait_for_output(&page, "\"bar\"").await;
 
