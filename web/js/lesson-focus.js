@@ -21,7 +21,7 @@ function restoreFocus(column, isNew) {
 function revealResult(column) {
   // A frame must not scroll the article around it, and the terminal must stay in view while it is used.
   if (column.closest(".embedded-lesson") || document.activeElement?.closest(".workspace input")) return;
-  for (const selector of [".lesson-choices ~ :is(.main, .lesson-picker)", "[data-mark=right]", "[data-chosen=true]", ".lesson-verdict"]) {
+  for (const selector of [".lesson-notes .task", ".lesson-choices ~ :is(.main, .lesson-picker)", "[data-mark=right]", "[data-chosen=true]", ".lesson-verdict"]) {
     column.querySelector(selector)?.scrollIntoView({ block: "nearest" });
   }
 }
@@ -33,6 +33,8 @@ function update() {
   const now = { screen: `${lesson}/${screen}`, face };
   const isNew = now.screen !== shown.screen || (face === "asked" && shown.face !== face);
   shown = now;
+  // Not on blur: the stage would return in the middle of a tap, and cover its button.
+  if (!(document.activeElement instanceof HTMLInputElement)) delete document.documentElement.dataset.typing;
   if (isNew || column.querySelector("h1:not([tabindex])")) {
     column.querySelector(".lesson-body")?.scrollTo(0, 0);
     if (column.closest(".on-lesson")) scrollTo(0, 0);
@@ -47,4 +49,7 @@ for (const type of ["focusin", "pointerdown"]) {
     isInColumn = target instanceof Element && target.closest(".lesson-column") !== null;
   }, true);
 }
+addEventListener("focusin", ({ target }) => {
+  if (target instanceof HTMLInputElement) document.documentElement.dataset.typing = "";
+});
 new MutationObserver(update).observe(document.body, { subtree: true, attributeFilter: ["data-lesson-step"] });
