@@ -71,6 +71,7 @@ stage-owns-slot = owns the slot
 stage-election-delay = election delay
 stage-slots-seen-by = The slot bar and the servers show what { $port } knows
 stage-seen-by = All as { $port } sees it
+stage-earlier-run = Back to the earlier example
 stage-offset = offset
 stage-node-stale = { $port }: old master, does not know yet that it was replaced
 

@@ -70,6 +70,7 @@ stage-owns-slot = 持有该槽
 stage-election-delay = 选举延迟
 stage-slots-seen-by = 图中的槽和节点都是 { $port } 的视角
 stage-seen-by = 全图为 { $port } 的视角
+stage-earlier-run = 回到之前的例子
 stage-offset = 偏移量
 stage-node-stale = { $port }：旧主节点，还不知道槽已被接管
 

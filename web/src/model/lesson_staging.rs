@@ -56,6 +56,18 @@ impl LessonState {
         }
     }
 
+    /// Whether the shown screen continues a run that the previous screen had left.
+    #[must_use]
+    pub fn has_returned_to_run(&self) -> bool {
+        let Some((player, stop)) = self.player.as_ref().zip(self.next_stop().or(self.stop()))
+        else {
+            return false;
+        };
+        let mut earlier = player.stops().iter().rev().filter(|other| other.screen < stop.screen);
+        earlier.next().is_some_and(|last| last.run != stop.run)
+            && earlier.any(|other| other.run == stop.run)
+    }
+
     /// The state of the reader's client after the replies that have been animated so far.
     fn animated_client(&self, stop: &Stop) -> Option<ReaderClient> {
         let heard = self.transition.as_ref()?.last_reply()?;

@@ -134,7 +134,7 @@ fn election_timer(n: &NodeGlyph, wait: &ElectionWait) -> Html {
             <g
                 class={if wait.asked { "vote-request" } else { "vote-request later" }}
                 transform={format!("translate({x:.1} {y:.1}) scale({size:.2})")}
-            ><rect x="-13" y="-13" width="26" height="26" rx="4" /><text y="5.5">{ "?" }</text></g>
+            ><rect x="-13" y="-13" width="26" height="26" rx="4" /><text dy="0.35em">{ "?" }</text></g>
         </g>
     }
 }

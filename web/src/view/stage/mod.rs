@@ -195,7 +195,7 @@ fn defs(cx: ViewContext<'_>) -> Html {
     }
 }
 
-/// Draws a note if a lesson shows an experiment, a test cluster or the view of one server.
+/// Draws a note if a lesson shows an experiment, a test cluster, an earlier run or the view of one server.
 fn note(cx: ViewContext<'_>, space: &mut FreeSpace) -> Option<Html> {
     let (frame, w) = (&cx.run.scene.frame, cx.messages);
     let (id, text) = if cx.page.route.shows_all() {
@@ -206,6 +206,11 @@ fn note(cx: ViewContext<'_>, space: &mut FreeSpace) -> Option<Html> {
         ("rule-off", if is_real { t!(w, "rule-as-valkey") } else { t!(w, "rule-off") })
     } else if cx.page.staging.is_test {
         ("test-cluster", t!(w, "test-cluster"))
+    } else if cx.run.scene.viewpoint.is_none()
+        && cx.page.route.is_lesson()
+        && cx.page.lesson.has_returned_to_run()
+    {
+        ("earlier-run", t!(w, "stage-earlier-run"))
     } else {
         let port = cx.run.picture.port(cx.run.scene.viewpoint?);
         let names_slots = cx.page.staging.shows(&Layer::Ruler) && !cx.page.staging.sparse;

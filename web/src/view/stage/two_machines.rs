@@ -40,7 +40,7 @@ fn machine(cx: ViewContext<'_>, machine: &Machine, space: &mut FreeSpace) -> Htm
     let label_y = node.position.y - node.position.r - 10.0;
     space.take(Rect::between((x, y - size * 1.4), (x + width, label_y + 4.0)));
     space.take(Rect::new((os_x, os_y), (os_width, os_height)));
-    space.avoid_line((x, y + height), (x + width, y + height));
+    space.take(Rect::new((x, y + height), (width, 1.0)));
     for side in [x, x + width] {
         space.avoid_line((side, y), (side, y + height));
     }
