@@ -29,7 +29,8 @@ lens-deleted =
        *[other] { $n } keys deleted
     }
 
-countdown-title = PINGs to { $port }
+countdown-title = State of { $port }
 countdown-timeout = node timeout: { $seconds } s
 countdown-answered = OK
-countdown-left = { $seconds } s
+countdown-observer = { $port } says:
+countdown-left = { $seconds } s left

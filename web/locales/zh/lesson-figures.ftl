@@ -21,7 +21,8 @@ lens-copies = 已复制 { $n } 个键
 lens-recreated = 应用新写入 { $n } 个
 lens-deleted = 已删除 { $n } 个键
 
-countdown-title = 发给 { $port } 的 PING
+countdown-title = { $port } 的状态
 countdown-timeout = 节点超时：{ $seconds } 秒
 countdown-answered = 正常
-countdown-left = { $seconds } 秒
+countdown-observer = { $port } 认为
+countdown-left = 再等 { $seconds } 秒

@@ -11,7 +11,7 @@ use crate::{i18n::format_seconds, scene::Role, source::picture::Picture, t};
 const WIDTH: f64 = 220.0;
 const HEADER_HEIGHT: f64 = 60.0;
 const ROW_HEIGHT: f64 = 32.0;
-const BAR_WIDTH: f64 = 68.0;
+const BAR_WIDTH: f64 = WIDTH - 28.0;
 
 /// One master's wait for a PONG.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -81,10 +81,10 @@ fn row(cx: ViewContext<'_>, index: u32, timer: Timer) -> Html {
             data-health={health_id(timer.health)}
             transform={format!("translate(0 {})", HEADER_HEIGHT + f64::from(index) * ROW_HEIGHT)}
         >
-            <text x="14" y="22">{ timer.port }</text>
-            <rect class="countdown-track" x="70" y="11" width={BAR_WIDTH.to_string()} height="10" rx="5" />
-            <rect class="countdown-bar" x="70" y="11" width={format!("{:.1}", BAR_WIDTH * f64::from(percent) / 100.0)} height="10" rx="5" />
-            <text class="countdown-value" x={(WIDTH - 14.0).to_string()} y="23">{ text }</text>
+            <text x="14" y="17">{ t!(cx.messages, "countdown-observer", port = timer.port.to_string()) }</text>
+            <rect class="countdown-track" x="14" y="23" width={BAR_WIDTH.to_string()} height="5" rx="2.5" />
+            <rect class="countdown-bar" x="14" y="23" width={format!("{:.1}", BAR_WIDTH * f64::from(percent) / 100.0)} height="5" rx="2.5" />
+            <text class="countdown-value" x={(WIDTH - 14.0).to_string()} y="17">{ text }</text>
         </g>
     }
 }
