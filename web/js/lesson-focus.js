@@ -21,7 +21,7 @@ function restoreFocus(column, isNew) {
 function revealResult(column) {
   // A frame must not scroll the article around it, and the terminal must stay in view while it is used.
   if (column.closest(".embedded-lesson") || document.activeElement?.closest(".workspace input")) return;
-  for (const selector of [".lesson-notes .task", ".lesson-choices ~ :is(.main, .lesson-picker)", "[data-mark=right]", "[data-chosen=true]", ".lesson-verdict"]) {
+  for (const selector of [".lesson-notes :is(.task, .command)", ".lesson-choices ~ :is(.main, .lesson-picker)", "[data-mark=right]", "[data-chosen=true]", ".lesson-verdict"]) {
     column.querySelector(selector)?.scrollIntoView({ block: "nearest" });
   }
 }

@@ -21,3 +21,11 @@ function place(target) {
 
 for (const type of ["focusin", "mousemove"]) addEventListener(type, ({ target }) => place(target));
 for (const type of ["scroll", "resize"]) addEventListener(type, () => place(document.activeElement), true);
+
+// Escape also closes a tooltip that the pointer holds open.
+addEventListener("keydown", ({ key }) => {
+  const word = key === "Escape" && document.querySelector(".lesson-column .word:hover");
+  if (!word) return;
+  word.setAttribute("data-dismissed", "");
+  for (const type of ["mouseleave", "focus"]) word.addEventListener(type, () => word.removeAttribute("data-dismissed"), { once: true });
+}, true);
