@@ -25,6 +25,8 @@ while (walker.nextNode()) {
   const text = node.data.trim();
   const hidden = '.unseen, option, title, desc, details:not([open]) > div';
   if (text === '' || owner.closest(hidden) || !owner.checkVisibility({ visibilityProperty: true })) continue;
+  // Like `.unseen`: the name of an icon button, for screen readers only.
+  if (getComputedStyle(owner).clipPath === 'inset(50%)') continue;
   const range = document.createRange();
   range.selectNodeContents(node);
   for (const { left, top, right, bottom } of range.getClientRects()) {
