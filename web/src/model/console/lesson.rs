@@ -134,6 +134,7 @@ impl Page {
         for (index, stop) in stops.iter().enumerate().skip(logged.max(1)) {
             if stop.screen != stops[index - 1].screen {
                 terminal.separate(index, "terminal-new-screen");
+                self.console.connection = None;
             } else if player.presses()[index - 1] == Press::SecondQuiz {
                 terminal.separate(index, "terminal-new-question");
             } else if stop.run != stops[index - 1].run

@@ -90,6 +90,7 @@ pub struct Console {
     /// `None` until the terminal is used or resized.
     size: Option<PanelSize>,
     is_window_low: bool,
+    is_comparing: bool,
     lab_shell: LabShell,
 }
 
@@ -129,7 +130,10 @@ impl Page {
         // In a drill, the first running server would give a fault away.
         let selected = self.run.console_node().filter(|_| self.drills.report().is_none());
         let chosen = self.console.connection.filter(|_| !self.has_live_terminal());
-        let wanted = [chosen.map(|it| it.port), selected.map(|host| self.run.picture.port(host))];
+        // A picture of two machines hides the other servers.
+        let pictured = self.staging.two_machines().map(|((first, _), _)| first);
+        let wanted =
+            [chosen.map(|it| it.port), pictured, selected.map(|host| self.run.picture.port(host))];
         let port = wanted.into_iter().flatten().find(|port| ports.contains(port));
         port.or(ports.first().copied()).unwrap_or_default()
     }
@@ -229,6 +233,12 @@ impl Page {
         if let Some(host) = self.run.selected.filter(|_| has_stage) {
             let (port, follows) = (self.run.picture.port(host), self.console.follows_redirects());
             self.console.connection = Some(Connection { port, follows });
+        }
+        // Two stages need all the height of a low window.
+        let was_comparing =
+            core::mem::replace(&mut self.console.is_comparing, self.run.beside.is_some());
+        if self.console.is_comparing && !was_comparing && self.console.is_window_low {
+            self.console.size = None;
         }
         self.log_new_stops();
     }

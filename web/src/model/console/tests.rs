@@ -196,3 +196,10 @@ fn lines_outside_a_task_run_on_a_copy_that_lasts_for_the_screen() {
     lesson.page.update(Msg::Lesson(LessonMsg::Back));
     assert!(lesson.run("redis-cli -c GET mine").ends_with("(nil)"));
 }
+
+#[test]
+fn the_prompt_starts_on_a_server_in_the_picture() {
+    let mut page = at_lesson("06", None);
+    page.update(Msg::UrlChanged("#/learn/06?at=turn".into()));
+    assert_eq!(page.prompt_port(), 7002);
+}
