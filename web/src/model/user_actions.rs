@@ -53,10 +53,6 @@ impl Page {
             };
         self.start_operation(name, self.ports(&[a, b]), Ok(vec![Step::Apply(actions)]));
         self.lab.focus_panel();
-        // In a lesson, the next link starts at the next node that is clicked.
-        if !self.route.shows_all() {
-            self.run.selected = None;
-        }
     }
 
     pub(super) fn confirm_partition(&mut self) {
