@@ -18,7 +18,7 @@ code-run-note = { $sample ->
     [python] 先把文件保存到新目录。在 Windows 上，把 python3 换成 py。
     [jedis] 先把两个文件保存到新目录。需要 Maven 和 Java 17 或更高版本。
     [lettuce] 先把两个文件保存到新目录。需要 Maven 和 Java 17 或更高版本。
-    [spring-boot] 先把三个文件保存到新目录。需要 Maven 和 Java 17 或更高版本。测试时没有使用 Maven，所以 pom.xml 未经验证。
+    [spring-boot] 先按所示路径把三个文件保存到新目录。只有 YAML 配置还不够：重试由 set() 完成，期间会阻塞当前线程。需要 Maven 和 Java 17 或更高版本。测试时没有使用 Maven，所以 pom.xml 未经验证。
     [csharp] 先把两个文件保存到新目录。需要 .NET 10。
    *[other] 先把两个文件保存到新目录。
 }
