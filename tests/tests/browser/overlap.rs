@@ -62,7 +62,7 @@ fn check_cluster_sizes(name: &'static str, lang: &'static str, window: &Window) 
         for (masters, replicas) in [(3, 1), (4, 2), (15, 1)] {
             let context = format!("{masters} masters");
             start_cluster(&page, masters, replicas).await;
-            play_until(&page, &with("cluster-state", &[("data-state", "up")])).await;
+            play_until(&page, &with("ledger", &[("data-failing", "false")])).await;
             let before = check(&page, &context, &mut problems).await;
 
             press(&page, "network", "action-wall").await;
