@@ -9,6 +9,7 @@ gloss-readonly = This server is a replica. Send writes to its master.
 gloss-wrongtype = This key holds a different type of value. TYPE tells you which one.
 gloss-unknown = Slotscope does not know this command (yet). A real server might.
 gloss-firewall = This rule drops the packets on one link. It simulates a broken cable or a power cut.
+gloss-firewall-removed = Removing the rule repairs the network.
 gloss-node = This command needs a node ID that the server knows, not a port. Each line of CLUSTER NODES begins with an ID. Here, its first 8 characters are enough.
 gloss-master = This server is already the master. Send the command to its replica.
 gloss-force = The master does not answer, so it cannot hand over its last data. FORCE works without it, but still needs votes from more than half of the masters. TAKEOVER needs no votes.

@@ -9,6 +9,7 @@ gloss-readonly = 这个节点是从节点，只有它的主节点接受写入。
 gloss-wrongtype = 这个键存的是另一种类型的值。用 TYPE 看看是哪一种。
 gloss-unknown = Slotscope 还没有这条命令，真实的服务器也许有。
 gloss-firewall = 这条规则丢弃一条连接上的数据包，用来模拟断网或断电。
+gloss-firewall-removed = 删除这条规则后，网络恢复。
 gloss-node = 这条命令需要当前节点已知的节点 ID，不能用端口。CLUSTER NODES 每行开头就是 ID，在这里输入前 8 位即可。
 gloss-master = 它已经是主节点，这条命令要发给它的从节点。
 gloss-force = 主节点没有响应，没法把最后的数据交出来。FORCE 不等它，但还要过半主节点投票；TAKEOVER 连投票也不用。

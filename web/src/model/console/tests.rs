@@ -203,3 +203,17 @@ fn the_prompt_starts_on_a_server_in_the_picture() {
     page.update(Msg::UrlChanged("#/learn/06?at=turn".into()));
     assert_eq!(page.prompt_port(), 7002);
 }
+
+#[test]
+fn a_late_reply_appears_once_below_its_command() {
+    let mut lab = Browser::open(LAB);
+    lab.run("CLUSTER SAVECONFIG");
+    lab.run("BLPOP hello 1");
+    lab.page.pause_at(lab.page.now().plus_ms(100));
+    lab.run("7001> PING");
+    lab.page.pause_at(lab.page.now().plus_ms(2000));
+    assert_eq!(
+        transcript::to_text(&lab.page.transcript()),
+        "7000> CLUSTER SAVECONFIG\nOK\n7000> BLPOP hello 1\n(nil)\n7001> PING\nPONG\n"
+    );
+}

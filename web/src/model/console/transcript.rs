@@ -99,6 +99,16 @@ impl Exchange {
     }
 }
 
+/// A command that waits for its reply.
+struct SentCommand {
+    host: HostIdx,
+    at: Instant,
+    /// The index of its exchange.
+    index: usize,
+    /// The shell prints a reply at once, even if its record waits for the disk.
+    is_printed: bool,
+}
+
 /// Collects exchanges, and gives late output to the command that it belongs to.
 #[derive(Default)]
 struct Collector {
@@ -106,8 +116,7 @@ struct Collector {
     /// The records before this one belong to a typed line, which has its own output.
     covered_until: u64,
     button: Option<(Instant, String)>,
-    /// The server and the index of each command.
-    commands: Vec<(HostIdx, usize)>,
+    commands: Vec<SentCommand>,
     /// The index of the line that started the cluster manager.
     manager: Option<usize>,
 }
@@ -137,15 +146,20 @@ impl Collector {
                 }
                 let last = self.exchanges.len().saturating_sub(1);
                 if let Action::Command(host, _) = action {
-                    self.commands.push((*host, last));
+                    let printed = self.exchanges.last().and_then(|it| it.output.lines().last());
+                    let is_printed = printed.is_some_and(|line| !line.starts_with("-> Redirected"));
+                    self.commands.push(SentCommand {
+                        host: *host,
+                        at: record.at,
+                        index: last,
+                        is_printed,
+                    });
                 } else if matches!(action, Action::Manage(_)) {
                     self.manager = Some(last);
                 }
             }
-            What::Answer(text) if !is_covered => {
-                let asked = self.commands.iter().rfind(|(host, _)| Some(*host) == record.host);
-                self.append(asked.map(|(_, index)| *index), &format!("{text}\n"));
-            }
+            What::Answer(text) => self.answer(record, text),
+            What::Process { up: false } => self.commands.retain(|it| Some(it.host) != record.host),
             What::Printed(text) if !is_covered => {
                 // A question must be next to the prompt, even if other commands came in between.
                 let last = self.manager.filter(|index| index + 1 == self.exchanges.len());
@@ -153,6 +167,17 @@ impl Collector {
                 self.manager = Some(self.exchanges.len() - 1);
             }
             _ => {}
+        }
+    }
+
+    /// An immediate reply belongs to the newest command, and a late one to the oldest that waits.
+    fn answer(&mut self, record: &Record, text: &str) {
+        let waits = |it: &SentCommand| Some(it.host) == record.host;
+        let immediate = self.commands.iter().rposition(|it| waits(it) && it.at == record.at);
+        let found = immediate.or_else(|| self.commands.iter().position(waits));
+        let command = found.map(|at| self.commands.remove(at));
+        if record.seq >= self.covered_until && !command.as_ref().is_some_and(|it| it.is_printed) {
+            self.append(command.map(|it| it.index), &format!("{text}\n"));
         }
     }
 

@@ -34,6 +34,8 @@ pub(super) fn log(cx: ViewContext<'_>, rows: &[Row], welcome: Html) -> Html {
                         if !exchange.line.is_empty() { { command(cx, exchange) } }
                         if exchange.line.starts_with("iptables -A") && output.is_empty() {
                             <small class="terminal-gloss">{ t!(cx.messages, "gloss-firewall") }</small>
+                        } else if exchange.line.contains("iptables -D") && output.is_empty() {
+                            <small class="terminal-gloss">{ t!(cx.messages, "gloss-firewall-removed") }</small>
                         }
                         if !output.is_empty() {
                             <div class="terminal-output" data-testid={ids.output} data-error={is_error(&exchange.output).to_string()}>
