@@ -20,7 +20,7 @@ mod text;
 mod transcript;
 mod two_machines;
 
-use slotscope_core::config::DisabledGuard;
+use slotscope_core::{config::DisabledGuard, sim::Action};
 use slotscope_tutorial::{Highlight, Layer};
 use yew::prelude::*;
 
@@ -266,6 +266,21 @@ fn observer_select(cx: ViewContext<'_>) -> Html {
 fn violation_banner(cx: ViewContext<'_>) -> Option<Html> {
     let picture = &cx.run.picture;
     let violation = picture.violations.first().filter(|_| picture.disabled_guard.is_none())?;
+    // Real servers also lose keys when a slot is assigned by hand before its keys have moved.
+    let assigns_slot = |action: &Action| {
+        let Action::Command(_, args) = action else { return false };
+        matches!(&args[..], [_, verb, _, state, ..] if verb.eq_ignore_ascii_case("setslot") && state.eq_ignore_ascii_case("node"))
+    };
+    if cx
+        .run
+        .sim
+        .world()
+        .journal()
+        .iter()
+        .any(|it| it.at <= picture.now && assigns_slot(&it.action))
+    {
+        return None;
+    }
     let text = t!(cx.messages, "violation", what = violation.as_str());
     Some(html! { <p class="banner" data-testid="violation">{ text }</p> })
 }
