@@ -104,8 +104,8 @@ app-errors = { $n ->
    *[other] { $n } errors
   }
 app-lost = { $n } lost
-app-slowest = slowest { $ms } ms
-app-slowest-seconds = slowest { $seconds } s
+app-slowest = max { $ms } ms
+app-slowest-seconds = max { $seconds } s
 
 machine-of = machine of { $port }
 machine-on = its machine is on
