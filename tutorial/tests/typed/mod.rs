@@ -121,3 +121,11 @@ fn a_query_takes_no_time_and_a_rejected_line_does_nothing() {
     let ping = typed(&mut player, &mut shell, "PING");
     assert!(ping.output == "PONG" && matches!(ping.typed.actions[..], [(0, Action::Command(..))]));
 }
+
+#[test]
+fn wait_on_another_master_does_not_confirm_the_write() {
+    let (mut player, mut shell) = (at("06", "turn"), LessonShell::default());
+    let reply = typed(&mut player, &mut shell, "redis-cli -p 7000 WAIT 1 1000").output;
+    assert_eq!(reply, "(integer) 1");
+    assert_eq!(player.current_stop().verdict.sentence, None);
+}
