@@ -53,7 +53,7 @@ fn each_tab_copies_the_files_and_commands_that_the_tests_run() {
             let status = page.text(&format!("{PANEL} .code-tested")).await.unwrap();
             let claim = match sample.tested {
                 Tested::Always => "Tested with",
-                Tested::Once(_) => "Run once with",
+                Tested::Once(_) => "Tested once with",
                 Tested::Never => "not run",
             };
             assert!(status.contains(claim) && status.contains(&sample.version), "{status}");
