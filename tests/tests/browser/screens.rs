@@ -9,12 +9,7 @@ use slotscope_tests::{
     once,
 };
 
-use super::{
-    Lab, go,
-    lab_actions::check_lab_layout,
-    lessons::wait_for_lesson_text,
-    open,
-};
+use super::{Lab, go, lab_actions::check_lab_layout, lessons::wait_for_lesson_text, open};
 
 /// Returns one message per layout problem.
 const LAYOUT: &str = include_str!("../../data/layout.js");

@@ -102,9 +102,7 @@ mod tests {
     use slotscope_core::sim::Action;
 
     use super::*;
-    use crate::model::{
-        Cmd, ConsoleMsg, FormKind, FormMsg, Msg, Page, Settings, ShareScope,
-    };
+    use crate::model::{Cmd, ConsoleMsg, FormKind, FormMsg, Msg, Page, Settings, ShareScope};
 
     /// Three machines, each with a master and another master's replica. Their ports differ by
     /// `step`.

@@ -121,8 +121,13 @@ impl Page {
     fn build_live_scene(&mut self) {
         let staging = scene::Staging::default();
         let frame = scene::Frame::new(self.settings.device(), self.settings.stage_size, &staging);
-        self.run.scene =
-            scene::build(&self.run.picture, &History::default(), self.run.observer, &frame, &staging);
+        self.run.scene = scene::build(
+            &self.run.picture,
+            &History::default(),
+            self.run.observer,
+            &frame,
+            &staging,
+        );
         self.run.scene.apply_viewpoint(&self.run.picture);
         self.run.details = LayerData::default();
     }

@@ -6,9 +6,8 @@ use slotscope_tutorial::{
 };
 
 use super::{
-    LabMsg, DrillMsg, Export, FormKind, FrameEvent, FrameRequest, LessonStatus, LogMsg,
-    Notice, Overlay, ProgressTransfer, QuickAction, Route, ShareScope, Speed, Tab, ConsoleMsg,
-    VersionMsg,
+    ConsoleMsg, DrillMsg, Export, FormKind, FrameEvent, FrameRequest, LabMsg, LessonStatus, LogMsg,
+    Notice, Overlay, ProgressTransfer, QuickAction, Route, ShareScope, Speed, Tab, VersionMsg,
 };
 use crate::{i18n::Lang, source::report::Report, worker::drill::Focus};
 

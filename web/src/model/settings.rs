@@ -3,10 +3,7 @@
 use slotscope_core::config::Version;
 
 use super::Cmd;
-use crate::{
-    i18n::Lang,
-    scene::Device,
-};
+use crate::{i18n::Lang, scene::Device};
 
 /// Light or dark.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

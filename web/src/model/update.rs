@@ -1,18 +1,17 @@
 //! Dispatches each message to the part of the model that handles it.
 
-use slotscope_core::{
-    explain::Why,
-    sim::HostIdx,
-    time::Instant,
-};
+use slotscope_core::{explain::Why, sim::HostIdx, time::Instant};
 
 use slotscope_tutorial::Layer;
 
 use super::{
-    ClockMsg, Cmd, LabMsg, LessonMsg, Msg, Notice, Overlay, Page, Route, ShareScope,
-    Theme, WhyQuestion, playback,
+    ClockMsg, Cmd, LabMsg, LessonMsg, Msg, Notice, Overlay, Page, Route, ShareScope, Theme,
+    WhyQuestion, playback,
 };
-use crate::{i18n::Lang, source::{history::MarkKind, ledger}};
+use crate::{
+    i18n::Lang,
+    source::{history::MarkKind, ledger},
+};
 
 /// The interval at which the panels are refreshed during playback.
 pub const REFRESH_INTERVAL_MS: f64 = 100.0;

@@ -3,7 +3,10 @@
 use yew::KeyboardEvent;
 
 use crate::{
-    model::{ClockMsg, ConsoleMsg, LabMsg, LessonMsg, Section, Msg, Overlay, Page, QuickAction, Route, Tab},
+    model::{
+        ClockMsg, ConsoleMsg, LabMsg, LessonMsg, Msg, Overlay, Page, QuickAction, Route, Section,
+        Tab,
+    },
     platform,
     source::picture,
 };
