@@ -83,7 +83,7 @@ practice-help =
     redis-cli --cluster check           # 还有 fix、reshard、add-node 和 help
     kill -9 { $n }, start { $n }, log { $n }  # 杀掉节点、启动节点、查看日志
     CLUSTER NODES | grep master         # 还有 head、tail、wc、sort、awk、$( ) 和循环
-practice-clock = sleep 5                             # 等待 5 秒；两条命令之间时间暂停
+practice-clock = sleep 5                             # 等待 5 秒；不执行命令时，时间暂停
 practice-process = 请用端口指明服务器：redis-server { $port }.conf、kill -9 { $port }。其他信号：-TERM、-STOP、-CONT。
 practice-too-long = 一条命令最多占用 { $n } 秒集群时间。集群没有任何改动。
 practice-time = （时间已暂停。输入 sleep 10，其他节点才能检测到故障。）
