@@ -117,10 +117,10 @@ fn labels(
     let mut marks: Vec<&Mark> = marks.iter().map(|(mark, _)| mark).collect();
     marks.sort_by_key(|mark| mark.seq);
     for mark in marks.into_iter().rev() {
-        // A label moves left to make room, as long as it stays above its mark.
+        // A label moves left to make room, but not so far that it seems to name another mark.
         let free = labels.last().map_or(WIDTH, |(x, _)| x.saturating_sub(LABEL_WIDTH));
         let x = place(mark.at).min(free);
-        if x > 0 && place(mark.at) - x < LABEL_WIDTH / 2 {
+        if x > 0 && place(mark.at) - x < LABEL_WIDTH / 8 {
             labels.extend(label(cx, mark).map(|text| (x, text)));
         }
     }
