@@ -361,7 +361,7 @@ version-in-lab = Choose a version to replay everything that you did.
 version-in-lesson = This lesson always simulates { $version }. Choose your version to get a note wherever it behaves differently.
 version-compare = Compare versions
 version-pair = { $a } and { $b }, side by side
-version-simplified = This run differs from Redis 7.0 in a few details. For example, a master that has just handed over can take over again without waiting.
+version-simplified = This simulation differs from real Redis 7.0 in a few details. For example, a master that has just handed over can take over again without waiting.
 
 view-all = View: everything
 view-from = View: from { $port }

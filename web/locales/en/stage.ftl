@@ -71,7 +71,7 @@ stage-owns-slot = owns the slot
 stage-election-delay = election delay
 stage-slots-seen-by = The slot bar and the servers show what { $port } knows
 stage-seen-by = All as { $port } sees it
-stage-earlier-run = Back to the earlier example
+stage-earlier-run = The earlier example again
 stage-offset = offset
 stage-node-stale = { $port }: old master, does not know yet that it was replaced
 
@@ -130,7 +130,7 @@ drawn-master = master
 
 compare-end = Stop comparing
 compare-same = So far, both runs are the same.
-compare-counts = Outage: { $seconds } s. Failed writes: { $errors }. Lost writes: { $lost }.
+compare-counts = Last outage: { $seconds } s. Failed writes: { $errors }. Lost writes: { $lost }.
 compare-two = Two clusters side by side, aligned at the first server failure in each.
 compare-both = Both runs are the same until { $seconds } s. Then, in one: { $a }. In the other: { $b }.
 compare-one = Both runs are the same until { $seconds } s. Then, in only one of them: { $what }.

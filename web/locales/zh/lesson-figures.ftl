@@ -24,5 +24,5 @@ lens-deleted = 已删除 { $n } 个键
 countdown-title = { $port } 的状态
 countdown-timeout = 节点超时：{ $seconds } 秒
 countdown-answered = 正常
-countdown-observer = { $port } 认为
+countdown-observer = { $port }：
 countdown-left = 再等 { $seconds } 秒

@@ -125,7 +125,7 @@ drawn-master = 主节点
 
 compare-end = 结束对比
 compare-same = 到目前为止，两边一样。
-compare-counts = 中断 { $seconds } 秒，出错 { $errors } 次，丢失 { $lost } 次
+compare-counts = 上次中断 { $seconds } 秒；共出错 { $errors } 次，丢失 { $lost } 次
 compare-two = 两个集群，从各自第一台服务器宕机的时刻对齐。
 compare-both = 从第 { $seconds } 秒起两边不同。一边：{ $a }；另一边：{ $b }。
 compare-one = 从第 { $seconds } 秒起两边不同，只有一边：{ $what }。
