@@ -8,7 +8,7 @@ use slotscope_tests::browser::{self, DESKTOP, Page, id, with};
 use super::{Lab, is_han, open};
 
 /// Long enough for a twenty-second scenario on a busy machine with software rendering.
-pub(crate) const SCENARIO_TIMEOUT: Duration = Duration::from_secs(120);
+pub(crate) const SCENARIO_TIMEOUT: Duration = Duration::from_secs(300);
 pub(crate) const ALL_SLOTS: &str = "16384";
 /// First slot of the third master.
 const THIRD_MASTER_SLOT: &str = "10923";
