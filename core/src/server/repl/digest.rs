@@ -37,6 +37,9 @@ impl Repl {
             hash.u64(replica.acked);
             hash.u64(replica.acked_at.as_micros());
             hash.u64(u64::from(replica.is_online()));
+            if let Some(since) = replica.over_soft_since {
+                hash.u64(since.as_micros());
+            }
         }
         if let Some(failover) = &self.failover {
             hash.bytes(alloc::format!("{failover:?}").as_bytes());

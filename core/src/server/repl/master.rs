@@ -4,6 +4,7 @@ use core::fmt;
 
 use alloc::{string::String, vec::Vec};
 
+use super::Backlog;
 use crate::{id::ClientId, time::Instant};
 
 /// The options that a client set with `REPLCONF` before PSYNC.
@@ -36,15 +37,20 @@ pub(crate) struct Replica {
     /// When it last acknowledged (or attached).
     pub acked_at: Instant,
     pub stage: Stage,
+    /// The bytes of the stream that a simulated link has yet to send. The native driver limits its
+    /// own buffers.
+    pub unsent: u64,
+    /// Since when its output buffer has been at or above the soft limit.
+    pub over_soft_since: Option<Instant>,
 }
 
 /// The synchronization state of a replica.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug)]
 pub(crate) enum Stage {
     /// The snapshot is being transferred.
     Receiving {
-        /// Stream bytes buffered during the transfer.
-        buffered: Vec<u8>,
+        /// Stream bytes buffered during the transfer. They are never trimmed.
+        buffered: Backlog,
         /// After a snapshot with an EOF marker, nothing may be sent until the replica's first ACK.
         until_ack: bool,
         /// The whole snapshot has been sent.
@@ -122,6 +128,17 @@ impl Replicas {
         self.0.iter().any(|replica| replica.client == client)
     }
 
+    /// The size of a client's output buffer, if it is a replica, and otherwise 0.
+    pub fn output_bytes(&self, client: ClientId) -> u64 {
+        self.0.iter().find(|replica| replica.client == client).map_or(0, Replica::output_bytes)
+    }
+
+    pub fn set_unsent(&mut self, client: ClientId, bytes: u64) {
+        if let Some(replica) = self.0.iter_mut().find(|replica| replica.client == client) {
+            replica.unsent = bytes;
+        }
+    }
+
     pub fn attach(&mut self, replica: Replica) {
         self.0.push(replica);
     }
@@ -183,6 +200,8 @@ mod tests {
             acked: 0,
             acked_at: Instant::ZERO,
             stage: Stage::Online,
+            unsent: 0,
+            over_soft_since: None,
         });
         assert!(replicas.ack(client, 50, Instant::from_millis(1000)));
         assert!(replicas.ack(client, 20, Instant::from_millis(4000)));

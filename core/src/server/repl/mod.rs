@@ -14,6 +14,7 @@ mod backlog;
 mod digest;
 mod error;
 mod master;
+mod output;
 mod replica;
 mod report;
 mod staging;
@@ -25,6 +26,7 @@ pub(crate) mod wire;
 pub(crate) use backlog::Backlog;
 pub(crate) use error::ErrorReply;
 pub(crate) use master::{ReplconfInfo, Replica, ReplicaName, Replicas, Stage};
+pub(crate) use output::output_limit;
 pub(crate) use replica::{LinkEvent, Phase, SnapshotFraming, Transfer, Upstream};
 pub(crate) use staging::Staging;
 pub(crate) use wait::{Waiter, Waiters};
@@ -92,6 +94,8 @@ pub(crate) struct Repl {
     pub pinged_at: Instant,
     /// When this master lost its last replica, for `repl-backlog-ttl`.
     pub no_replicas_since: Option<Instant>,
+    /// The replicas that were last disconnected at the limit of their output buffer.
+    pub last_overflowed: Vec<ClientId>,
     dialled: u64,
 }
 
@@ -282,6 +286,12 @@ impl Repl {
     /// Makes an empty backlog that begins after the current offset.
     pub fn restart_backlog(&mut self, config: &Config) {
         self.backlog = Some(Backlog::starting_at(self.offset + 1, config.repl_backlog_size));
+    }
+
+    /// Whether the bytes of the history `id` before the offset `next` are part of this node's history.
+    pub fn knows_history(&self, id: ReplId, next: u64) -> bool {
+        id != ReplId::NONE
+            && (id == self.id || self.secondary.is_some_and(|(old, end)| old == id && next <= end))
     }
 
     /// Starts a new history here and remembers the old one (a promotion).

@@ -174,7 +174,7 @@ pub(crate) fn feed_replicas(ctx: &mut Ctx<'_>) {
             replica.next_offset = end;
             match &mut replica.stage {
                 Stage::Online => ctx.out.push(Effect::Reply { client: replica.client, bytes }),
-                Stage::Receiving { buffered, .. } => buffered.extend_from_slice(&bytes),
+                Stage::Receiving { buffered, .. } => buffered.push(&bytes),
             }
         }
         backlog.trim();

@@ -88,6 +88,8 @@ pub(crate) fn attach(
         acked: 0,
         acked_at: now,
         stage,
+        unsent: 0,
+        over_soft_since: None,
     });
     repl.no_replicas_since = None;
     if repl.replicas.len() == 1 {
@@ -113,9 +115,7 @@ fn replica_name(ctx: &Ctx<'_>, client: ClientId, replconf: &ReplconfInfo) -> Rep
 /// A new replica requests offset 1 of its own random ID, which matches neither ID here.
 fn judge(repl: &Repl, id: Option<ReplId>, offset: u64) -> Resync {
     let Some(id) = id else { return Resync::FullAsked };
-    let known = id != ReplId::NONE
-        && (id == repl.id || repl.secondary.is_some_and(|(old, end)| old == id && offset <= end));
-    if !known {
+    if !repl.knows_history(id, offset) {
         return Resync::FullOtherHistory;
     }
     match &repl.backlog {

@@ -8,7 +8,7 @@
 //! Differs from Redis: there is no child process and no wait for further replicas
 //! (`repl-diskless-sync-delay`), because a snapshot needs neither a copy of the memory nor a pause.
 
-use alloc::{format, string::String, vec::Vec};
+use alloc::{format, vec::Vec};
 
 use crate::{
     id::ClientId,
@@ -16,7 +16,7 @@ use crate::{
     server::{
         Ctx,
         handlers::clients,
-        repl::{Replica, Stage},
+        repl::{Backlog, Replica, Stage, output_limit},
         script::Sha,
     },
 };
@@ -33,9 +33,9 @@ pub(super) fn framing(ctx: &Ctx<'_>, supports_eof: bool) -> Framing {
 }
 
 /// The stage of a replica whose snapshot begins.
-pub(super) const fn initial_stage(framing: &Framing) -> Stage {
+pub(super) fn initial_stage(framing: &Framing) -> Stage {
     let until_ack = matches!(framing, Framing::Marked(_));
-    Stage::Receiving { buffered: Vec::new(), until_ack, is_sent: false }
+    Stage::Receiving { buffered: Backlog::starting_at(0, u64::MAX), until_ack, is_sent: false }
 }
 
 /// Handles the driver's report that the whole snapshot was sent.
@@ -74,9 +74,11 @@ fn put_online(ctx: &mut Ctx<'_>, client: ClientId) {
     replica.acked_at = now;
     let name = replica.name.clone();
     let stage = core::mem::replace(&mut replica.stage, Stage::Online);
-    if let Stage::Receiving { buffered: bytes, .. } = stage
-        && !bytes.is_empty()
-    {
+    let mut bytes = Vec::new();
+    if let Stage::Receiving { buffered, .. } = stage {
+        buffered.copy_from(buffered.first(), &mut bytes);
+    }
+    if !bytes.is_empty() {
         ctx.out.push(Effect::Reply { client, bytes });
     }
     let line = || format!("Synchronization with replica {name} succeeded");
@@ -87,32 +89,29 @@ fn find<'c>(ctx: &'c mut Ctx<'_>, client: ClientId) -> Option<&'c mut Replica> {
     ctx.state.repl.replicas.iter_mut().find(|replica| replica.client == client)
 }
 
-/// Disconnects replicas that exceed the hard output buffer limit.
+/// Disconnects replicas that exceed a limit of their output buffer.
 pub(super) fn drop_overflowing(ctx: &mut Ctx<'_>) {
-    let [_, limit, _] = ctx.state.config.client_output_buffer_limit;
-    if limit.hard == 0 {
-        return;
-    }
-    let overflows = |replica: &&Replica| {
-        let Stage::Receiving { buffered, .. } = &replica.stage else { return false };
-        buffered.len() as u64 > limit.hard
-    };
-    let over: Vec<(ClientId, String)> = ctx
-        .state
-        .repl
-        .replicas
-        .iter()
-        .filter(overflows)
-        .map(|replica| (replica.client, format!("{}", replica.name)))
-        .collect();
-    for (client, name) in over {
+    let limit = output_limit(&ctx.state.config);
+    let mut overflowed = Vec::new();
+    for replica in ctx.state.repl.replicas.iter_mut() {
+        if !replica.check_overflow(limit, ctx.now.mono) {
+            continue;
+        }
+        overflowed.push(replica.client);
         ctx.out.log(Level::Warning, || {
             format!(
-                "Client id={} addr={name} scheduled to be closed ASAP for overcoming of output \
-                 buffer limits.",
-                client.0
+                "Client id={} addr={} flags=S omem={} scheduled to be closed ASAP for overcoming \
+                 of output buffer limits.",
+                replica.client.0,
+                replica.name,
+                replica.output_bytes()
             )
         });
-        clients::close(ctx, client);
+    }
+    for client in &overflowed {
+        clients::close(ctx, *client);
+    }
+    if !overflowed.is_empty() {
+        ctx.state.repl.last_overflowed = overflowed;
     }
 }

@@ -48,10 +48,11 @@ fn concurrent_writes_follow_the_snapshot() {
 #[test]
 fn replica_over_the_output_buffer_limit_is_disconnected() {
     let mut rig = with_held_snapshot("yes");
-    rig.execute(0, &["CONFIG", "SET", "client-output-buffer-limit", "replica 2000 0 0"]);
-    rig.execute(0, &["SET", "d", &"x".repeat(1000)]);
+    rig.execute(0, &["CONFIG", "SET", "client-output-buffer-limit", "replica 20000 0 0"]);
+    rig.execute(0, &["CONFIG", "SET", "repl-backlog-size", "16kb"]);
+    rig.execute(0, &["SET", "d", &"x".repeat(10_000)]);
     assert_eq!(rig.info(0, "connected_slaves"), "1");
-    rig.execute(0, &["SET", "e", &"x".repeat(1000)]);
+    rig.execute(0, &["SET", "e", &"x".repeat(10_000)]);
     assert_eq!(rig.info(0, "connected_slaves"), "0");
     let log = rig.take_log(0).join("\n");
     assert!(log.contains("overcoming of output buffer limits"), "{log}");
