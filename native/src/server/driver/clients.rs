@@ -94,11 +94,15 @@ impl Driver {
         }
         let node = self.node.borrow();
         let class = node.client(self.clock.now(), id).map(|client| client.class);
-        let limit = node.config().client_output_buffer_limit[match class {
+        let mut limit = node.config().client_output_buffer_limit[match class {
             None | Some(ClientClass::Normal) => 0,
             Some(ClientClass::Replica) => 1,
             Some(ClientClass::Pubsub) => 2,
         }];
+        // As in Redis: the reply to a partial resync must fit, or it would never succeed.
+        if class == Some(ClientClass::Replica) && limit.hard != 0 {
+            limit.hard = limit.hard.max(node.config().repl_backlog_size);
+        }
         drop(node);
         if !out.exceeds(limit) {
             return;

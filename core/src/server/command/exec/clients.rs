@@ -125,6 +125,7 @@ fn describe(ctx: &Ctx<'_>, call: &Call<'_>, client: ClientId, text: &mut String)
     };
     let (direct, listed) =
         (session.output_bytes.min(REPLY_BLOCK), session.output_bytes.saturating_sub(REPLY_BLOCK));
+    let listed = listed + ctx.state.repl.replicas.output_bytes(client);
     let total =
         CLIENT_BYTES + query_capacity as u64 + argv_bytes as u64 + queued_bytes as u64 + listed;
     let _ = writeln!(

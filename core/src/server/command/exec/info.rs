@@ -263,7 +263,10 @@ fn persistence(ctx: &Ctx<'_>, _: &ClusterState, text: &mut Lines) {
     // A replica always loads its master's snapshot beside the old data. `repl-diskless-load` only
     // decides how this is shown: as `async_loading` with `swapdb`, else as `loading`.
     let is_async = ctx.state.config.repl_diskless_load == "swapdb";
-    let is_loading = ctx.state.repl.is_loading();
+    // Without diskless loading, Redis only writes a file during the transfer, which is not loading.
+    let shows_loading = ctx.state.config.repl_diskless_load != "disabled"
+        || ctx.state.config.key_load_delay_us != 0;
+    let is_loading = shows_loading && ctx.state.repl.is_loading();
     text.put("loading", u8::from(persist.loading.is_some() || is_loading && !is_async));
     text.put("async_loading", u8::from(is_loading && is_async));
     text.put("current_cow_peak", 0);
