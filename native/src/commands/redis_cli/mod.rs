@@ -62,6 +62,8 @@ The command:
                         run a script
   --scan, --pattern '*:1*'
                         list all keys, or those that match the pattern
+  --bigkeys             find the biggest keys of this server
+  --hotkeys             find its most used keys; needs an LFU maxmemory-policy
   -e                    exit with a failure after an error reply
 
 The reply:
@@ -100,7 +102,8 @@ pub(crate) fn run(args: &[String]) -> ExitCode {
         delimiter: options.delimiter.clone(),
         terminator: options.terminator.clone(),
     };
-    if options.command.is_empty() && options.script.is_none() && !options.scans {
+    let scans = options.scans || options.key_scan.is_some();
+    if options.command.is_empty() && options.script.is_none() && !scans {
         return interactive::run(Session::new(&options, output, Mode::Interactive));
     }
     match run_once(&options, Session::new(&options, output, Mode::OneShot)) {
@@ -111,6 +114,9 @@ pub(crate) fn run(args: &[String]) -> ExitCode {
 
 /// Runs the command, script or scan from the command line.
 fn run_once(options: &Options, mut session: Session) -> Result<(), Failed> {
+    if let Some(key_scan) = options.key_scan {
+        return scan::find_keys(&mut session, options, key_scan);
+    }
     if options.scans {
         return scan::run(&mut session, options);
     }

@@ -2,6 +2,8 @@
 
 use std::{env, time::Duration};
 
+use slotscope_tutorial::key_scan::KeyScan;
+
 use super::output::Format;
 use crate::client::address::{self, Address};
 
@@ -31,6 +33,8 @@ pub(super) struct Options {
     /// `--scan`: list all keys, or those that match `--pattern`.
     pub scans: bool,
     pub pattern: Option<String>,
+    /// `--hotkeys` or `--bigkeys`.
+    pub key_scan: Option<KeyScan>,
     /// The arguments of `--cluster`.
     pub cluster: Option<Vec<String>>,
     pub command: Vec<String>,
@@ -82,6 +86,7 @@ impl Default for Options {
             script: None,
             scans: false,
             pattern: None,
+            key_scan: None,
             cluster: None,
             command: Vec::new(),
         }
@@ -89,7 +94,7 @@ impl Default for Options {
 }
 
 /// Options of `redis-cli` that this program lacks. They get a different message than a typo.
-const UNSUPPORTED: [&str; 21] = [
+const UNSUPPORTED: [&str; 19] = [
     "-s",
     "--tls",
     "--stat",
@@ -104,10 +109,8 @@ const UNSUPPORTED: [&str; 21] = [
     "--functions-rdb",
     "--pipe",
     "--pipe-timeout",
-    "--bigkeys",
     "--memkeys",
     "--memkeys-samples",
-    "--hotkeys",
     "--ldb",
     "--ldb-sync-mode",
     "--quoted-pattern",
@@ -181,6 +184,8 @@ impl Options {
             "-x" => self.input = StdinArg::Last,
             "--quoted-input" => self.has_quoted_input = true,
             "--scan" => self.scans = true,
+            "--hotkeys" => self.key_scan = Some(KeyScan::Hot),
+            "--bigkeys" => self.key_scan = Some(KeyScan::Big),
             "-2" => self.protocol = Protocol::Resp2,
             "-3" => self.protocol = Protocol::Resp3,
             "--raw" => self.format = Some(Format::Raw),
@@ -267,7 +272,7 @@ mod tests {
             ("--nosuch", "slotscope cli --help"),
             ("-p", "slotscope cli --help"),
             ("-p x PING", "slotscope cli --help"),
-            ("--bigkeys", "use redis-cli"),
+            ("--memkeys", "use redis-cli"),
         ] {
             let Err(EarlyExit::Usage(error)) = options(line) else { panic!("{line} is fine") };
             assert!(error.starts_with("Unrecognized option") && error.contains(advice), "{error}");

@@ -1,14 +1,19 @@
-//! `--scan`: lists keys incrementally, so that the server is not blocked.
+//! `--scan`, `--hotkeys` and `--bigkeys`: go through the keys incrementally, so that the server is
+//! not blocked.
 
-use std::thread;
+use std::{thread, time::Duration};
 
-use slotscope_core::client::quoted;
+use slotscope_core::client::{Value, quoted};
+use slotscope_tutorial::key_scan::{KeyScan, ScanError, ScanIo};
 
 use super::{
     options::Options,
     session::{Failed, Session},
 };
 use crate::terminal::{print_bytes, print_error};
+
+/// `--hotkeys` and `--bigkeys` sleep for the time of `-i` after this many SCAN commands.
+const SCANS_PER_PAUSE: u64 = 100;
 
 /// Prints one key per line.
 pub(super) fn run(session: &mut Session, options: &Options) -> Result<(), Failed> {
@@ -40,5 +45,44 @@ pub(super) fn run(session: &mut Session, options: &Options) -> Result<(), Failed
             return Ok(());
         }
         thread::sleep(options.interval);
+    }
+}
+
+/// Prints the hottest or the biggest keys.
+pub(super) fn find_keys(
+    session: &mut Session,
+    options: &Options,
+    scan: KeyScan,
+) -> Result<(), Failed> {
+    session.connect()?;
+    let mut io = SessionIo { session, pause: options.interval, scans: 0 };
+    scan.run(options.pattern.as_deref(), &mut io).map_err(|error| {
+        // The session reports a broken connection itself.
+        if !matches!(error, ScanError::Io) {
+            print_error(&error.to_string());
+        }
+        Failed
+    })
+}
+
+struct SessionIo<'a> {
+    session: &'a mut Session,
+    pause: Duration,
+    scans: u64,
+}
+
+impl ScanIo for SessionIo<'_> {
+    fn request(&mut self, args: &[&[u8]]) -> Option<Value> {
+        if matches!(args, [b"SCAN", ..]) {
+            self.scans += 1;
+            if self.scans.is_multiple_of(SCANS_PER_PAUSE) {
+                thread::sleep(self.pause);
+            }
+        }
+        self.session.ask(args).ok()
+    }
+
+    fn print(&mut self, text: &str) -> Option<()> {
+        print_bytes(text.as_bytes()).ok()
     }
 }

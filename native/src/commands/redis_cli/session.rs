@@ -145,7 +145,7 @@ impl Session {
     }
 
     /// Sends an internal command, and returns the reply without printing it.
-    pub(super) fn ask(&mut self, args: &[String]) -> Result<Value, Failed> {
+    pub(super) fn ask(&mut self, args: &[impl AsRef<[u8]>]) -> Result<Value, Failed> {
         let connection = self.connection.as_mut().ok_or(Failed)?;
         connection.request(args).map_err(|_| {
             print_error("\nI/O error");

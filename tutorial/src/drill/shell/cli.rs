@@ -3,6 +3,8 @@
 //! The servers and the cluster manager come from the core. This module adds options, redirections
 //! and output.
 
+mod key_scan;
+
 use slotscope_core::{
     client::{Value, router::HOPS_MAX},
     config,
@@ -13,6 +15,7 @@ use super::{
     CommandError, CommandResult, Connection, Interpreter, Pipes, Place, Prompt, TEXT_MAX, TimeCost,
     error::SyntaxError, vocabulary::nearest_subcommand,
 };
+use crate::key_scan::KeyScan;
 
 /// How long the simulated user waits before pressing Ctrl-C: for a command (`SHUTDOWN` waits ten
 /// seconds for replicas), and for the cluster manager.
@@ -44,6 +47,7 @@ struct Options<'a> {
     follows: bool,
     is_raw: bool,
     input: Input,
+    key_scan: Option<KeyScan>,
 }
 
 /// How `redis-cli` uses its standard input.
@@ -80,9 +84,15 @@ impl Interpreter<'_> {
                     options.host = host;
                     rest
                 }
-                ("-n", ["0", rest @ ..]) => rest,
+                // `-i` makes a scan pause, but a simulated scan delays nobody.
+                ("-n", ["0", rest @ ..]) | ("-i", [_, rest @ ..]) => rest,
                 ("-x" | "--pipe", _) => {
                     options.input = if *option == "-x" { Input::LastArgument } else { Input::Bulk };
+                    rest
+                }
+                ("--hotkeys" | "--bigkeys", _) => {
+                    options.key_scan =
+                        Some(if *option == "--hotkeys" { KeyScan::Hot } else { KeyScan::Big });
                     rest
                 }
                 ("--scan", [] | ["--pattern", _]) => {
@@ -104,7 +114,7 @@ impl Interpreter<'_> {
             let refused = self.send(host, &["AUTH", password]).as_error().map(str::to_owned);
             self.terminal.extend(refused.map(|error| format!("AUTH failed: {error}\n")));
         }
-        if args.is_empty() && pipes.input.is_none() {
+        if args.is_empty() && pipes.input.is_none() && options.key_scan.is_none() {
             if self.connection().is_some() {
                 return Ok(self.switch_server(port, options.follows));
             }
@@ -112,7 +122,10 @@ impl Interpreter<'_> {
             return Ok(self.messages.text("cli-prompt"));
         }
         let commands = commands(args, pipes.input.unwrap_or_default(), options.input);
-        let text = self.send_all(&mut port, &commands, &options);
+        let text = match options.key_scan {
+            Some(scan) => self.scan_keys(host, scan),
+            None => self.send_all(&mut port, &commands, &options),
+        };
         let is_stateful =
             |word: &String| STATEFUL.iter().any(|name| word.eq_ignore_ascii_case(name));
         let has_state =
