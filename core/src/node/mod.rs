@@ -239,6 +239,23 @@ impl Node {
         if let Some(index) = self.server.command_stats.last.take() {
             command::record_duration(&mut self.server, now, client, index, args, us);
         }
+        let stats = &mut self.server.command_stats;
+        if let Some(slot) = stats.last_slot.take() {
+            let usage = stats.slots.entry(slot).or_default();
+            usage.cpu_us = usage.cpu_us.saturating_add(us);
+        }
+    }
+
+    /// Whether a request reads or writes data.
+    #[cfg(feature = "sim")]
+    pub(crate) fn is_data_command(args: Args<'_>) -> bool {
+        command::is_data_command(args)
+    }
+
+    /// The number of collection elements that a request would free before it replies.
+    #[cfg(feature = "sim")]
+    pub(crate) fn elements_freed_by(&self, args: Args<'_>) -> u64 {
+        command::elements_freed_by(&self.server, args)
     }
 
     /// Ends a turn: pending cluster work is done, replicas are fed, and a changed configuration is

@@ -28,6 +28,9 @@ pub(super) fn wake(ctx: &mut Ctx<'_>, cluster: &mut ClusterState) {
     if ctx.state.config.cluster_enabled {
         // One tick, however late: a node that slept does not catch up on missed ones.
         ping::tick(&mut ctx.with(cluster));
+        // The statistics of a slot start again if it leaves this shard and comes back.
+        let slots = cluster.advertised_slots();
+        ctx.state.command_stats.slots.retain(|slot, _| slots.contains(*slot));
     } else {
         cluster.next_tick = now.plus_ms(CRON_PERIOD_MS);
     }

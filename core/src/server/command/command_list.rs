@@ -28,7 +28,8 @@ const SHARED: [&[u8]; 14] = [
 /// The commands that COMMAND lists.
 pub(super) fn visible_commands(ctx: &Ctx<'_>) -> Vec<&'static Command> {
     if !ctx.state.is_sentinel {
-        return table::all().iter().collect();
+        let version = ctx.state.config.like;
+        return table::all().iter().filter(|row| version.has_command(row.name)).collect();
     }
     SHARED.iter().filter_map(|name| table::find(name)).chain(SENTINEL_ONLY).collect()
 }
@@ -43,10 +44,11 @@ pub(super) fn by_full_name(ctx: &Ctx<'_>, name: &[u8]) -> Option<&'static Comman
     } else {
         table::find(name)?
     };
-    match sub {
+    let found = match sub {
         [] => Some(command),
         [_, sub @ ..] => table::subcommand(command, sub),
-    }
+    };
+    found.filter(|row| ctx.state.config.like.has_command(row.name))
 }
 
 /// A placeholder handler that is never called.

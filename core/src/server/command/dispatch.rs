@@ -13,6 +13,7 @@ use super::{
     key_slots::single_key_slot,
     statistics,
     table::{self, Command, flag},
+    usage,
 };
 use crate::{
     cluster::state::ClusterState,
@@ -38,7 +39,8 @@ pub(crate) fn execute(
     if let Some(outcome) = atomic::import::on_request(ctx, cluster, client, args, reply) {
         return outcome;
     }
-    dispatch(ctx, cluster, client, table::lookup(args), args, reply)
+    let found = table::lookup_in(ctx.state.config.like, args);
+    dispatch(ctx, cluster, client, found, args, reply)
 }
 
 /// Rejects a command that `rename-command` has removed as unknown.
@@ -62,6 +64,7 @@ fn dispatch(
 ) -> Outcome {
     ctx.state.stats.commands += 1;
     ctx.state.command_stats.last = None;
+    ctx.state.command_stats.last_slot = None;
     let reply_start = reply.len();
     let found = found.map(|command| exec::scripts::with_script_flags(ctx.state, command, args));
     let caller = caller(ctx, client, found.ok());
@@ -294,7 +297,10 @@ fn handle(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
     if call.command.is_cluster_subcommand() && !ctx.state.config.cluster_enabled {
         return call.reply.error("ERR This instance has cluster support disabled");
     }
+    let reply_start = call.reply.len();
+    usage::record_key_accesses(ctx, call);
     (call.command.handler)(ctx, call);
+    usage::record_slot_usage(ctx.state, call, call.reply.len().saturating_sub(reply_start));
 }
 
 /// Handles the side effects of a client's write.

@@ -1,11 +1,13 @@
-//! The command table for scripting, HyperLogLog, SORT, LCS, BITFIELD and sorted set operations. See
-//! `rows` for the syntax.
+//! The command table for scripting, HyperLogLog, SORT, LCS, BITFIELD, sorted set operations and
+//! conditional deletes. See `rows` for the syntax.
 
 use super::{
-    exec::{bitfield, container, hyperloglog, introspect, lcs, scripts, sort, zset_ops},
+    exec::{
+        bitfield, compare_delete, container, hyperloglog, introspect, lcs, scripts, sort, zset_ops,
+    },
     keyspecs::{
-        BITFIELD, COUNT_ALL, EXTEND, MERGE, NO_KEYS, PUT_FROM_COUNTED, READ, READ_COUNTED,
-        READ_SECOND, READ_TWO, SCRIPT as KEYS_OF_SCRIPT, SCRIPT_READS, SCRIPT_SHA,
+        BITFIELD, COUNT_ALL, DELETE, DELETE_IF, EXTEND, MERGE, NO_KEYS, PUT_FROM_COUNTED, READ,
+        READ_COUNTED, READ_SECOND, READ_TWO, SCRIPT as KEYS_OF_SCRIPT, SCRIPT_READS, SCRIPT_SHA,
         SCRIPT_SHA_READS, SORT, SORT_READ,
     },
     rows::rows,
@@ -68,6 +70,12 @@ rows!(pub(super) EXTRA_ROWS "":
         emits [by handler] => sort::sort;
     "sort_ro" -2 [READONLY MOVABLEKEYS] [SET SORTEDSET LIST DANGEROUS] SORT_READ []
         Generic "7.0.0" "Sorts elements and only answers." => sort::sort_ro;
+    "delex" -2 [WRITE FAST] [STRING] DELETE_IF []
+        String "8.4.0" "Deletes a key; with IFEQ, only if it has the given value (Redis)."
+        emits [by handler] => compare_delete::delex;
+    "delifeq" 3 [WRITE FAST] [STRING] DELETE []
+        String "9.0.0" "Deletes a key only if it has the given value (Valkey)."
+        emits [by handler] => compare_delete::delifeq;
 );
 
 rows!(SCRIPT "script|":

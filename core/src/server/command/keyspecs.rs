@@ -60,6 +60,10 @@ pub(super) const CREATE: Specs = &[at(CREATES, 1, 0, 1)];
 pub(super) const CREATE_PAIRS: Specs = &[at(CREATES, 1, -1, 2)];
 /// Deletes several keys.
 pub(super) const DELETE_ALL: Specs = &[at(&["RM", "delete"], 1, -1, 1)];
+/// Deletes one key.
+pub(super) const DELETE: Specs = &[at(&["RM", "delete"], 1, 0, 1)];
+/// Deletes one key, and reads it first if the request has a condition.
+pub(super) const DELETE_IF: Specs = &[at(&["RW", "delete", "variable_flags"], 1, 0, 1)];
 /// Deletes one key and overwrites another.
 pub(super) const RENAME: Specs = &[at(TAKES, 1, 0, 1), at(PUTS, 2, 0, 1)];
 /// Deletes one key and creates another if it does not exist.

@@ -28,6 +28,7 @@ mod rows;
 mod statistics;
 mod subrows;
 mod table;
+mod usage;
 mod value_rows;
 
 pub(crate) use dispatch::{ApplyError, apply, execute, reject_renamed, resolve};
@@ -37,6 +38,8 @@ pub(crate) use exec::{
 };
 pub(crate) use statistics::{record_applied, record_duration};
 pub(crate) use table::Command;
+#[cfg(feature = "sim")]
+pub(crate) use usage::{elements_freed_by, is_data_command};
 
 /// Replies that the command is unknown.
 pub(crate) fn reject_unknown(args: Args<'_>, reply: &mut ReplyBuf) {

@@ -15,7 +15,7 @@ rows!(pub(super) OBJECT "object|":
     "refcount" 3 [READONLY] [KEYSPACE] INSPECT_SECOND ["nondeterministic_output"]
         Generic "2.2.3" "Always 1 for a key that exists." => keys::object_refcount;
     "freq" 3 [READONLY] [KEYSPACE] INSPECT_SECOND ["nondeterministic_output"]
-        Generic "4.0.0" "How often a key was used; nothing here counts that." => keys::object_freq;
+        Generic "4.0.0" "How often a key was used, under an LFU maxmemory-policy." => keys::object_freq;
     "idletime" 3 [READONLY] [KEYSPACE] INSPECT_SECOND ["nondeterministic_output"]
         Generic "2.2.3" "How long a key was not used; nothing here notes that."
         => keys::object_idletime;
@@ -228,6 +228,9 @@ rows!(pub(super) CLUSTER "cluster|":
         Cluster "3.0.0" "Gives all slots of this node away." => cluster::flushslots;
     "setslot" -4 [ADMIN STALE NO_ASYNC_LOADING] [] NO_KEYS []
         Cluster "3.0.0" "Opens, closes or assigns a slot." => cluster::setslot;
+    "slot-stats" -4 [LOADING STALE] [] NO_KEYS
+        ["nondeterministic_output" "request_policy:all_shards"]
+        Cluster "8.2.0" "Lists the keys, time and traffic of each slot." => cluster::slot_stats;
     "migrateslots" -4 [ADMIN STALE NOSCRIPT NO_ASYNC_LOADING] [] NO_KEYS []
         Cluster "9.0.0" "Moves ranges of slots to other masters at once." => cluster::migrateslots;
     "getslotmigrations" 2 [ADMIN STALE NO_ASYNC_LOADING] [] NO_KEYS []

@@ -6,7 +6,7 @@
 
 pub(crate) use super::flag;
 use super::{Args, Handler, rows::ROWS};
-use crate::server::resp::parse_i64;
+use crate::{config::Version, server::resp::parse_i64};
 
 /// ACL categories that a row names itself; read, write, admin, dangerous, fast and slow also follow
 /// from its flags.
@@ -391,6 +391,16 @@ pub(crate) fn lookup(args: &[&[u8]]) -> Result<&'static Command, Unknown> {
         }
         _ => Ok(command),
     }
+}
+
+/// Like [`lookup`], but a command that `version` does not have is unknown.
+pub(crate) fn lookup_in(version: Version, args: &[&[u8]]) -> Result<&'static Command, Unknown> {
+    let command = lookup(args)?;
+    if version.has_command(command.name) {
+        return Ok(command);
+    }
+    let container = find(command.container.trim_end_matches('|').as_bytes());
+    Err(container.map_or(Unknown::Command, Unknown::Subcommand))
 }
 
 /// The row of a command by its name alone.

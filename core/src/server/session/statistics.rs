@@ -13,7 +13,7 @@ use alloc::{
 use foldhash::fast::FixedState;
 use indexmap::IndexMap;
 
-use crate::{id::ClientId, time::UnixMillis};
+use crate::{id::ClientId, slot::Slot, time::UnixMillis};
 
 /// A command name, such as `("client|", "list")` or `("", "get")`.
 pub(crate) type Name = (&'static str, &'static str);
@@ -34,6 +34,14 @@ pub(crate) struct CommandStats {
     /// The total duration in microseconds.
     pub us: u64,
     pub histogram: Histogram,
+}
+
+/// The totals of the commands on one slot.
+#[derive(Clone, Copy, Debug, Default)]
+pub(crate) struct SlotUsage {
+    pub cpu_us: u64,
+    pub bytes_in: u64,
+    pub bytes_out: u64,
 }
 
 /// A histogram of durations in microseconds, with at least two significant digits, as in Redis.
@@ -75,6 +83,10 @@ pub(crate) struct Statistics {
     pub errors_total: u64,
     /// The index in `commands` of the last command, which the driver's next report refers to.
     pub last: Option<usize>,
+    /// Totals by slot, counted while `cluster-slot-stats-enabled` is on.
+    pub slots: BTreeMap<Slot, SlotUsage>,
+    /// The slot that the duration of the last command is added to.
+    pub last_slot: Option<Slot>,
     /// The slow log, oldest first.
     pub slowlog: VecDeque<SlowlogEntry>,
     /// The number of entries ever added to the slow log.
@@ -89,6 +101,7 @@ impl Statistics {
     /// Resets the counters (CONFIG RESETSTAT).
     pub fn reset(&mut self) {
         self.commands.clear();
+        self.slots.clear();
         self.errors.clear();
         self.errors_total = 0;
     }

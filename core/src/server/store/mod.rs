@@ -14,6 +14,7 @@ mod by_slot;
 mod databases;
 mod debug_digest;
 mod entry;
+mod frequency;
 mod hash;
 mod key;
 mod list;
@@ -36,6 +37,7 @@ use by_slot::SlotTable;
 pub(crate) use databases::{Databases, parse_db_index};
 pub(crate) use debug_digest::DebugDigest;
 pub(crate) use entry::Entry;
+use frequency::Frequencies;
 pub(crate) use hash::Hash;
 pub(crate) use key::Key;
 pub(crate) use list::{End, List};
@@ -68,6 +70,8 @@ pub(crate) struct Keyspace {
     new_keys: Option<Vec<Key>>,
     /// Limits for packed collections, if ever other than the default.
     packing: Option<Packing>,
+    /// Invariant: only existing keys have a counter.
+    pub frequencies: Frequencies,
 }
 
 impl Keyspace {
@@ -133,6 +137,7 @@ impl Keyspace {
         self.dirty += self.len as u64;
         self.slots = SlotTable::default();
         self.expiring = Arc::default();
+        self.frequencies = Frequencies::default();
         self.len = 0;
         self.bytes = 0;
     }
@@ -144,10 +149,10 @@ impl Keyspace {
         *self = Self { dirty, new_keys, packing, ..other };
     }
 
-    /// A point-in-time copy. It omits the expiry index, so that the next write does not have to
-    /// clone that.
+    /// A point-in-time copy. It omits the expiry index and the access counters, so that the next
+    /// command does not have to clone them.
     pub fn freeze(&self) -> Self {
-        Self { expiring: Arc::default(), ..self.clone() }
+        Self { expiring: Arc::default(), frequencies: Frequencies::default(), ..self.clone() }
     }
 
     /// The entry of a key, expired or not.
@@ -343,6 +348,7 @@ impl Keyspace {
     }
 
     fn account_removal(&mut self, name: &[u8], entry: &Entry) {
+        self.frequencies.remove(name);
         self.len -= 1;
         self.bytes -= cost(name, entry.value());
         self.dirty += 1;

@@ -83,6 +83,18 @@ impl Value {
         Self::Str(Str::new(bytes))
     }
 
+    /// The number of elements of a collection. A string has none.
+    #[cfg(feature = "sim")]
+    pub fn element_count(&self) -> usize {
+        match self {
+            Self::Str(_) => 0,
+            Self::Hash(hash) => hash.len(),
+            Self::List(list) => list.len(),
+            Self::Set(set) => set.len(),
+            Self::ZSet(zset) => zset.len(),
+        }
+    }
+
     /// The name reported by TYPE.
     pub const fn type_name(&self) -> &'static str {
         match self {
@@ -190,6 +202,11 @@ pub(crate) enum Str {
 }
 
 impl Str {
+    /// Whether the string consists of exactly these bytes.
+    pub fn equals(&self, bytes: &[u8]) -> bool {
+        self.as_bytes(&mut itoa::Buffer::new()) == bytes
+    }
+
     /// Creates a string, integer-encoded if it is a canonical integer.
     pub fn new(bytes: &[u8]) -> Self {
         match parse_i64(bytes) {

@@ -11,6 +11,7 @@ use super::{
     Change, Config, Directive, all,
     directives::{MANUAL_TIMEOUT, Storage},
     find, matches,
+    usage::SLOT_STATS,
     value::{Shape, ValueError},
 };
 
@@ -140,6 +141,8 @@ impl Config {
                 && args.iter().any(|arg| arg.eq_ignore_ascii_case("failover"))
             {
                 Err(ValueError::NotOneOf(&["default", "save", "nosave", "now", "force"]))
+            } else if row.name == SLOT_STATS {
+                self.check_slot_stats_change(&args).and_then(|()| changed.store(row, &args))
             } else {
                 changed.store(row, &args)
             };
@@ -152,7 +155,11 @@ impl Config {
     /// Whether the emulated version has the directive. Files are not checked for this, since
     /// `slotscope-like` may come later in the file.
     fn has_directive(&self, row: &Directive) -> bool {
-        row.name != MANUAL_TIMEOUT || self.behavior().sets_manual_timeout
+        match row.name {
+            MANUAL_TIMEOUT => self.behavior().sets_manual_timeout,
+            SLOT_STATS => self.like.has_command("slot-stats"),
+            _ => true,
+        }
     }
 
     /// Whether this client may change protected directives (`enable-protected-configs`).

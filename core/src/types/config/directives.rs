@@ -11,6 +11,7 @@ use super::{
     disabled_guard::NAMES,
     event::Events,
     ignored_directives::IGNORED,
+    usage,
     value::{Shape, Value, ValueError, yes_no},
     version,
 };
@@ -266,7 +267,11 @@ static ROWS: &[Directive] = &[
     row("set-max-intset-entries", Number(0, I64), "", Runtime, number!(packing.set_numbers), "A set of more integers has a table."),
     row("zset-max-listpack-entries", Number(0, I64), "", Runtime, number!(packing.zset_entries), "A sorted set with more members has a tree.").with_alias("zset-max-ziplist-entries"),
     row("zset-max-listpack-value", Memory(false), "bytes", Runtime, number!(packing.zset_bytes), "A sorted set with a longer member has a tree.").with_alias("zset-max-ziplist-value"),
-    row("maxmemory-policy", OneOf(&["volatile-lru", "volatile-lfu", "volatile-random", "volatile-ttl", "allkeys-lru", "allkeys-lfu", "allkeys-random", "noeviction"]), "", Runtime, text!(maxmemory_policy), "Only noeviction is kept to: writes are refused. With the others nothing is."),
+    row("maxmemory-policy", OneOf(&["volatile-lru", "volatile-lfu", "volatile-random", "volatile-ttl", "allkeys-lru", "allkeys-lfu", "allkeys-random", "noeviction"]), "", Runtime, text!(maxmemory_policy), "Only noeviction is kept to: writes are refused. With the others nothing is. An LFU policy turns on OBJECT FREQ."),
+    row(usage::LFU_LOG_FACTOR, Number(0, i32::MAX as i64), "", Runtime, usage::LFU_LOG_FACTOR_STORAGE, "The higher it is, the more accesses it takes to raise the counter of OBJECT FREQ."),
+    row(usage::LFU_DECAY_TIME, Number(0, i32::MAX as i64), "min", Runtime, usage::LFU_DECAY_TIME_STORAGE, "The counter of an unused key falls by one in this time. With 0 it never falls."),
+    row(usage::LAZY_DEL, YesNo, "", Runtime, usage::LAZY_DEL_STORAGE, "Makes DEL as fast as UNLINK in a simulation with command costs. The default of valkey-9 is yes."),
+    row(usage::SLOT_STATS, Words, "", Runtime, usage::SLOT_STATS_STORAGE, "What CLUSTER SLOT-STATS counts besides keys: cpu, net, yes for both, or no."),
     row("hll-sparse-max-bytes", Memory(false), "bytes", Runtime, number!(hll_sparse_max_bytes), "A HyperLogLog that is larger has all its registers."),
     row("tracking-table-max-keys", COUNT, "", Runtime, number!(tracking_table_max_keys), "More keys than that are not remembered for CLIENT TRACKING; 0 is no limit."),
     // Slow log and latency monitoring.

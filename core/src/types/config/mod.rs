@@ -19,6 +19,7 @@ mod level;
 mod parse;
 mod renamed;
 mod rewrite;
+mod usage;
 mod value;
 mod version;
 

@@ -82,6 +82,8 @@ pub(super) enum ValueError {
     NotPercentile,
     #[error("latency-tracking-info-percentiles parameters should sit between [0.0,100.0]")]
     PercentileRange,
+    #[error("memory tracking cannot be enabled at runtime")]
+    MemoryTrackingAtRuntime,
 }
 
 impl Shape {

@@ -107,6 +107,42 @@ impl Version {
         matches!(self, Self::Valkey9)
     }
 
+    /// Whether this version has a command or subcommand of the command table.
+    pub(crate) fn has_command(self, name: &str) -> bool {
+        match self {
+            Self::Slotscope => true,
+            Self::Redis7 => !matches!(name, "delex" | "delifeq" | "slot-stats"),
+            Self::Redis8 => name != "delifeq",
+            Self::Valkey9 => name != "delex",
+        }
+    }
+
+    /// Whether SET has the option IFEQ.
+    pub(crate) const fn has_set_ifeq(self) -> bool {
+        !matches!(self, Self::Redis7)
+    }
+
+    /// Whether replicas get SET with its IFEQ. The default omits it, because Redis 7.0 must be able
+    /// to read its stream and its AOF.
+    pub(crate) const fn propagates_set_ifeq(self) -> bool {
+        matches!(self, Self::Redis8 | Self::Valkey9)
+    }
+
+    /// Whether `cluster-slot-stats-enabled` takes groups of metrics, and not only yes or no.
+    pub(crate) const fn selects_slot_metrics(self) -> bool {
+        matches!(self, Self::Slotscope | Self::Redis8)
+    }
+
+    /// Whether `CONFIG SET` refuses to turn on slot statistics that include memory, as `yes` does.
+    pub(crate) const fn refuses_slot_memory_at_runtime(self) -> bool {
+        matches!(self, Self::Redis8)
+    }
+
+    /// The default of `lazyfree-lazy-user-del`.
+    pub(crate) const fn deletes_lazily(self) -> bool {
+        matches!(self, Self::Valkey9)
+    }
+
     /// The behaviour of this version.
     #[must_use]
     pub const fn behavior(self) -> VersionBehavior {

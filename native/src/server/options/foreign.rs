@@ -27,7 +27,7 @@ const TUNING: [(&str, &str); 5] = [
     (
         NEWER,
         "aof-rewrite-cpulist bgsave-cpulist bio-cpulist server-cpulist locale-collate \
-         cluster-announce-human-nodename cluster-ping-interval cluster-slot-stats-enabled \
+         cluster-announce-human-nodename cluster-ping-interval \
          max-new-connections-per-cycle max-new-tls-connections-per-cycle \
          set-max-listpack-entries set-max-listpack-value",
     ),

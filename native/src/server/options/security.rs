@@ -16,7 +16,7 @@ use super::parser::Verdict;
 /// typo is an error.
 const UNSUPPORTED_COMMANDS: &str = "\
     arcount ardel ardelrange arget argetrange argrep arinfo arinsert arlastitems arlen armget armset \
-    arnext arop arring arscan arseek arset clusterscan commandlog delex delifeq digest fcall fcall_ro \
+    arnext arop arring arscan arseek arset clusterscan commandlog digest fcall fcall_ro \
     geoadd geodist geohash geopos georadius georadius_ro georadiusbymember georadiusbymember_ro \
     geosearch geosearchstore hexpire hexpireat hexpiretime hgetdel hgetex hotkeys hpersist hpexpire \
     hpexpireat hpexpiretime hpttl hsetex httl increx msetex pfselftest trimslots vadd vcard vdim vemb \

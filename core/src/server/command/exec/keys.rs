@@ -192,22 +192,31 @@ pub(in crate::server::command) fn object_refcount(ctx: &mut Ctx<'_>, call: &mut 
 /// memory for each key.
 pub(in crate::server::command) fn object_idletime(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
     let key = call.arg(2);
-    if exists(ctx, call, key) {
-        call.reply.integer(0);
-    } else {
+    if !exists(ctx, call, key) {
         call.reply.null();
+    } else if ctx.state.config.has_lfu_policy() {
+        reply_not_tracked(call, "selected, idle time");
+    } else {
+        call.reply.integer(0);
     }
 }
 
-/// `OBJECT FREQ key`: nothing is evicted here, so nothing counts how often keys are used.
+/// `OBJECT FREQ key`
 pub(in crate::server::command) fn object_freq(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
     let key = call.arg(2);
     if !exists(ctx, call, key) {
-        return call.reply.null();
+        call.reply.null();
+    } else if ctx.state.config.has_lfu_policy() {
+        let count = ctx.state.store.frequencies.get(key, &ctx.state.config, ctx.now.wall);
+        call.reply.integer(count.into());
+    } else {
+        reply_not_tracked(call, "not selected, access frequency");
     }
-    call.reply.error(
-        "ERR An LFU maxmemory policy is not selected, access frequency not tracked. Please note \
-         that when switching between policies at runtime LRU and LFU data will take some time to \
-         adjust.",
-    );
+}
+
+fn reply_not_tracked(call: &mut Call<'_>, what: &str) {
+    call.reply.error_fmt(format_args!(
+        "ERR An LFU maxmemory policy is {what} not tracked. Please note that when switching \
+         between policies at runtime LRU and LFU data will take some time to adjust."
+    ));
 }

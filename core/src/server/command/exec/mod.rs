@@ -8,6 +8,7 @@ pub(super) mod blocking;
 pub(super) mod client;
 pub(super) mod clients;
 pub(super) mod cluster;
+pub(super) mod compare_delete;
 pub(super) mod config;
 pub(super) mod connection;
 pub(super) mod databases;

@@ -45,6 +45,10 @@ struct Options {
 enum OnlyIf {
     Absent,
     Present,
+    /// The key has the value in argument `at`.
+    Equal {
+        at: usize,
+    },
 }
 
 /// The effect on the key's expiry.
@@ -104,15 +108,21 @@ fn parse_options(call: &Call<'_>, from: usize, syntax: Syntax) -> Option<Options
             at += 1;
             options.expiry = ExpiryChange::Until { at, unit };
         } else if syntax == Syntax::Set && is_keyword(arg, "NX") {
-            if options.only_if == Some(OnlyIf::Present) {
+            if options.only_if.is_some_and(|other| other != OnlyIf::Absent) {
                 return None;
             }
             options.only_if = Some(OnlyIf::Absent);
         } else if syntax == Syntax::Set && is_keyword(arg, "XX") {
-            if options.only_if == Some(OnlyIf::Absent) {
+            if options.only_if.is_some_and(|other| other != OnlyIf::Present) {
                 return None;
             }
             options.only_if = Some(OnlyIf::Present);
+        } else if syntax == Syntax::Set && is_keyword(arg, "IFEQ") {
+            at += 1;
+            if options.only_if.is_some() || at == call.args.len() {
+                return None;
+            }
+            options.only_if = Some(OnlyIf::Equal { at });
         } else if syntax == Syntax::Set && is_keyword(arg, "GET") {
             options.get = true;
         } else {
@@ -148,9 +158,15 @@ fn parse_expiry(ctx: &Ctx<'_>, call: &mut Call<'_>, at: usize, unit: Unit) -> Op
     ms.map(wall)
 }
 
-/// `SET key value [NX|XX] [GET] [EX s|PX ms|EXAT s|PXAT ms|KEEPTTL]`
+/// `SET key value [NX|XX|IFEQ old] [GET] [EX s|PX ms|EXAT s|PXAT ms|KEEPTTL]`
 pub(in crate::server::command) fn set(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
     let Some(options) = parse_options(call, 3, Syntax::Set) else { return call.syntax_error() };
+    let version = ctx.state.config.like;
+    let has_ifeq = matches!(options.only_if, Some(OnlyIf::Equal { .. }));
+    // A write from the master or the AOF is applied in any version, or it would be lost.
+    if has_ifeq && !version.has_set_ifeq() && call.client.is_some() {
+        return call.syntax_error();
+    }
     let (key, value) = (call.arg(1), call.arg(2));
     let expire = match options.expiry {
         ExpiryChange::Until { at, unit } => match parse_expiry(ctx, call, at, unit) {
@@ -169,6 +185,10 @@ pub(in crate::server::command) fn set(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
         None => true,
         Some(OnlyIf::Absent) => !exists(ctx, call, key),
         Some(OnlyIf::Present) => exists(ctx, call, key),
+        Some(OnlyIf::Equal { at }) => {
+            let Ok(found) = peek_as::<Str>(ctx, call, key) else { return };
+            found.is_some_and(|text| text.equals(call.arg(at)))
+        }
     };
     if !should_set {
         if !options.get {
@@ -186,11 +206,19 @@ pub(in crate::server::command) fn set(ctx: &mut Ctx<'_>, call: &mut Call<'_>) {
     }
     call.propagate = match expire {
         Some(at) => propagate_set_pxat(key, value, at),
+        None if has_ifeq && !version.propagates_set_ifeq() => {
+            let mut args: Vec<&[u8]> = alloc::vec![b"SET", key, value];
+            if options.expiry == ExpiryChange::Keep {
+                args.push(b"KEEPTTL");
+            }
+            Propagate::rewrite(&args)
+        }
         None if options.get => {
-            // A replica sends no reply, so the option GET is dropped; a key may also be `GET`.
-            let (head, tail) = call.args.split_at(3);
-            let tail = tail.iter().filter(|arg| !is_keyword(arg, "GET"));
-            Propagate::rewrite(&head.iter().chain(tail).copied().collect::<Vec<_>>())
+            // A replica sends no reply, so the option GET is dropped. A key or value may be `GET`.
+            let is_data = |at| at < 3 || options.only_if == Some(OnlyIf::Equal { at });
+            let args = call.args.iter().enumerate();
+            let kept = args.filter(|(at, arg)| is_data(*at) || !is_keyword(arg, "GET"));
+            Propagate::rewrite(&kept.map(|(_, arg)| *arg).collect::<Vec<_>>())
         }
         None => Propagate::Verbatim,
     };

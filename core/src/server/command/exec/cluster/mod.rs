@@ -10,6 +10,7 @@ mod debug_bus;
 mod read;
 mod slot_admin;
 mod slot_migration;
+mod slot_stats;
 mod topology;
 
 pub(crate) use admin::{
@@ -24,6 +25,7 @@ pub(crate) use slot_admin::{
     addslots, addslotsrange, delslots, delslotsrange, flushslots, setslot,
 };
 pub(crate) use slot_migration::{cancelslotmigrations, getslotmigrations, migrateslots, syncslots};
+pub(crate) use slot_stats::slot_stats;
 pub(crate) use topology::{nodes, shards, slots};
 
 use alloc::string::{String, ToString as _};

@@ -185,7 +185,9 @@ impl ScriptHost for Host<'_, '_> {
     fn call(&mut self, args: &[&[u8]], protocol: Protocol) -> Result<&[u8], String> {
         let mut scratch = Vec::new();
         let canonical = self.ctx.state.config.renamed.resolve_args(args, &mut scratch);
-        let found = canonical.map_or(Err(table::Unknown::Command), table::lookup);
+        let version = self.ctx.state.config.like;
+        let found =
+            canonical.map_or(Err(table::Unknown::Command), |args| table::lookup_in(version, args));
         let args = canonical.unwrap_or(args);
         let checked = match found {
             Ok(command) => self.check(command, args).map(|()| command),

@@ -233,3 +233,36 @@ fn restore_reencodes_newer_payloads_for_replicas() {
     }
     assert_eq!(fixture.execute("GET n"), "\"1234567\"");
 }
+
+#[test]
+fn default_version_has_both_conditional_deletes() {
+    check(
+        r"
+        SET k A -> OK
+        DELEX k IFEQ B -> :0
+        DELEX k IFNE B -> -ERR Invalid condition. Slotscope supports only IFEQ
+        DELEX k IFEQ A -> :1
+        SET k A -> OK
+        SET k B IFEQ A -> OK
+        DELIFEQ k A -> :0
+        DELIFEQ k B -> :1
+        SADD k A -> :1
+        DELEX k -> :1
+        ",
+    );
+}
+
+#[test]
+fn set_ifeq_is_propagated_in_a_form_that_the_version_can_apply() {
+    for (like, stream) in
+        [("slotscope", "SET k B KEEPTTL"), ("valkey-9", "SET k B IFEQ GET KEEPTTL")]
+    {
+        let mut config = Config::default();
+        config.set("slotscope-like", &[like]).unwrap();
+        let mut fixture = Fixture::new(config);
+        fixture.execute("SET k GET");
+        fixture.take_stream();
+        fixture.execute("SET k B IFEQ GET GET KEEPTTL");
+        assert_eq!(fixture.take_stream(), stream);
+    }
+}
