@@ -5,7 +5,7 @@
 
 use alloc::{string::String, vec, vec::Vec};
 
-use super::{Action, FaultEffect, HostIdx, TimedAction, What, World};
+use super::{Action, FaultEffect, HostIdx, TimedAction, TimedOperation, What, World};
 use crate::{
     explain::{
         ElectionWait, ManualMode, ManualStep, ManualVerdict, MigrationVerdict, MigrationWait,
@@ -40,10 +40,12 @@ pub enum Change {
 
 impl Change {
     /// Returns the instant just before the change, and the changed journal.
-    fn apply_to(&self, journal: &[TimedAction]) -> Option<(Instant, Vec<TimedAction>)> {
+    fn apply_to(&self, journal: &[TimedOperation]) -> Option<(Instant, Vec<TimedOperation>)> {
         let mut journal = journal.to_vec();
         let mut take = |entry: &TimedAction| {
-            journal.iter().position(|one| one == entry).map(|at| journal.remove(at))
+            let entry = TimedOperation::from(entry.clone());
+            let index = journal.iter().position(|one| *one == entry)?;
+            journal.remove(index).to_action()
         };
         let first = match self {
             Self::Wait => return None,
@@ -57,11 +59,11 @@ impl Change {
             }
             Self::Later(entry, ms) => {
                 let TimedAction { at, action } = take(entry)?;
-                journal.push(TimedAction { at: at.plus_ms(*ms), action });
+                journal.push(TimedOperation::new(at.plus_ms(*ms), action));
                 at
             }
             Self::Also(entry) => {
-                journal.push(entry.clone());
+                journal.push(entry.clone().into());
                 entry.at
             }
         };
@@ -108,7 +110,7 @@ pub struct Search {
 impl World {
     /// Changes one thing: the world goes back to just before it, and later actions still follow.
     pub fn change(&mut self, change: &Change) {
-        if let Some((before, journal)) = change.apply_to(self.journal()) {
+        if let Some((before, journal)) = change.apply_to(self.operations()) {
             self.seek(before);
             self.replace_future(&journal);
         }

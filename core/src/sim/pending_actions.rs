@@ -3,9 +3,7 @@
 //! [`World::act`] drops the scheduled actions, as the Lab needs. A drill needs the opposite: a
 //! planned fault happens on time, whatever the user has typed.
 
-use alloc::vec::Vec;
-
-use super::{Action, HostIdx, TimedAction, World, conn::ConnEndRef};
+use super::{Action, HostIdx, Operation, OperationError, World, conn::ConnEndRef};
 use crate::{
     client::Value,
     config::Config,
@@ -13,21 +11,27 @@ use crate::{
 };
 
 impl World {
-    /// The entries of the journal that are not carried out yet.
-    #[must_use]
-    pub fn ahead(&self) -> &[TimedAction] {
-        self.journal().get(self.state().applied..).unwrap_or_default()
-    }
-
     /// Applies an action now, and keeps the scheduled ones. Returns the reply, if the action is a
     /// command that has one.
     pub fn interject(&mut self, action: Action) -> Option<Value> {
-        // First apply the actions that are due at this instant.
+        self.keeping_schedule(|world| world.apply_now(action.into()))
+    }
+
+    /// Like [`World::apply`], but keeps the scheduled operations.
+    ///
+    /// # Errors
+    /// As [`World::apply`].
+    pub fn interject_operation(&mut self, operation: Operation) -> Result<(), OperationError> {
+        self.keeping_schedule(|world| world.apply(operation))
+    }
+
+    fn keeping_schedule<R>(&mut self, apply: impl FnOnce(&mut Self) -> R) -> R {
+        // First apply the operations that are due at this instant.
         self.seek(self.now());
-        let ahead: Vec<TimedAction> = self.ahead().to_vec();
-        let reply = self.apply_now(action);
-        self.expect(&ahead);
-        reply
+        let scheduled = self.scheduled().to_vec();
+        let result = apply(self);
+        self.schedule(&scheduled);
+        result
     }
 
     /// A cheap copy without past records, for experiments.
@@ -70,7 +74,10 @@ mod tests {
     use alloc::string::String;
 
     use super::*;
-    use crate::{sim::Plan, time::Instant};
+    use crate::{
+        sim::{Plan, TimedAction},
+        time::Instant,
+    };
 
     fn run_command(world: &mut World, line: &str) -> String {
         let args = line.split(' ').map(String::from).collect();

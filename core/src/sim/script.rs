@@ -17,7 +17,7 @@
 //! [`play`] runs the directives and returns the file with the actual trace. A test compares the two
 //! texts, and updating a scenario means copying the result.
 //!
-//! A directive is an action (see [`super::syntax`]), or one of these:
+//! A directive is an [`Operation`], or one of these:
 //!
 //! | directive | effect |
 //! | --- | --- |
@@ -42,10 +42,10 @@ use alloc::{
 };
 
 use super::{
-    Action, Detail, HostIdx, NodePlan, Plan, Runs, Terminal, World,
+    Action, Detail, HostIdx, NodePlan, Operation, OperationError, Plan, Runs, Terminal, World,
     check::name,
     record::What,
-    syntax::{ParseActionError, option, parse_actions, parse_host_index, parse_number},
+    syntax::{ParseActionError, option, parse_host_index, parse_number},
 };
 use crate::{
     explain::Why,
@@ -63,6 +63,8 @@ const DEFAULT_LIMIT_MS: u64 = 60_000;
 enum ScriptError {
     #[error(transparent)]
     Syntax(#[from] ParseActionError),
+    #[error(transparent)]
+    Operation(#[from] OperationError),
     #[error("{0}")]
     InvalidPlan(String),
     #[error("'{0}' is no duration")]
@@ -184,9 +186,8 @@ impl Interpreter {
             }
             _ => {
                 let world = self.world()?;
-                let ports: Vec<u16> = world.hosts().iter().map(|host| host.port).collect();
-                for action in parse_actions(&args, &ports)? {
-                    world.act(action);
+                for operation in Operation::parse(&args, &world.ports())? {
+                    world.apply(operation)?;
                 }
                 Ok(())
             }
@@ -280,7 +281,11 @@ impl Interpreter {
         let log = self.show.iter().any(|mark| mark == "log");
         let detail = if log { Detail::Log } else { Detail::Changes };
         let marks: Vec<&String> = self.show.iter().filter(|mark| *mark != "log").collect();
+        let mut events = world.events(self.first_untraced).iter().peekable();
         for record in world.records(self.first_untraced) {
+            while let Some(event) = events.next_if(|event| event.seq < record.seq) {
+                self.lines.extend(world.event_line(event));
+            }
             if let What::Decided(reason) = &record.what
                 && !marks.is_empty()
                 && !marks
@@ -298,6 +303,7 @@ impl Interpreter {
             }
             self.lines.extend(world.line(record, detail));
         }
+        self.lines.extend(events.filter_map(|event| world.event_line(event)));
         self.first_untraced = world.next_seq();
     }
 

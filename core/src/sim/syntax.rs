@@ -157,14 +157,14 @@ pub(super) fn option<'a>(args: &[&'a str], name: &str) -> Option<&'a str> {
 
 /// The port of each host.
 #[derive(Clone, Copy)]
-struct Hosts<'a>(&'a [u16]);
+pub(super) struct Hosts<'a>(pub &'a [u16]);
 
 impl Hosts<'_> {
     fn all(self) -> impl Iterator<Item = HostIdx> {
         (0..=u16::MAX).take(self.0.len()).map(HostIdx)
     }
 
-    fn parse(self, text: &str) -> Result<HostIdx, ParseActionError> {
+    pub(super) fn parse(self, text: &str) -> Result<HostIdx, ParseActionError> {
         let host = match text.parse::<u16>() {
             Ok(port) => self.all().find(|host| self.0[usize::from(host.0)] == port),
             Err(_) => {

@@ -5,8 +5,9 @@
 //! changes the future: the records of the old one are dropped.
 
 use alloc::{sync::Arc, vec::Vec};
+use core::ops::Range;
 
-use super::{HostIdx, Record, What, world_state::State};
+use super::{Event, EventRecord, HostIdx, Record, What, world_state::State};
 use crate::time::Instant;
 
 /// How much of a run is recorded.
@@ -36,27 +37,32 @@ impl Watch {
 
 /// The most records kept. Beyond that, the oldest quarter is dropped. An idle cluster of six makes
 /// about 100 records a second, so this is about ten minutes and ten megabytes.
-const RECORDS_MAX: usize = 64_000;
+const RECORDS_MAX: u64 = 64_000;
 
-/// The latest records of a run.
+/// The latest records and events of a run. They share one sequence of numbers.
 #[derive(Clone, Debug)]
 pub(super) struct Recorder {
     records: Vec<Record>,
-    /// The number of the first record kept.
-    first: u64,
-    /// How many records are in the past. The others were made before seeking back.
-    past: usize,
+    events: Vec<EventRecord>,
+    /// The numbers that are kept.
+    kept: Range<u64>,
+    /// The next number. Entries from here on were made before seeking back.
+    next: u64,
     pub watch: Watch,
 }
 
 impl Recorder {
     pub(super) const fn new(watch: Watch) -> Self {
-        Self { records: Vec::new(), first: 0, past: 0, watch }
+        Self::starting_at(0, watch)
+    }
+
+    const fn starting_at(next: u64, watch: Watch) -> Self {
+        Self { records: Vec::new(), events: Vec::new(), kept: next..next, next, watch }
     }
 
     /// An empty recorder that continues with the same number.
     pub(super) const fn without_records(&self) -> Self {
-        Self { records: Vec::new(), first: self.next_seq(), past: 0, watch: self.watch }
+        Self::starting_at(self.next, self.watch)
     }
 
     pub(super) fn push(
@@ -69,27 +75,52 @@ impl Recorder {
         if !self.watch.wants_records() {
             return None;
         }
-        let seq = self.next_seq();
-        self.past += 1;
-        if self.past <= self.records.len() {
-            return Some(seq);
+        let seq = self.next;
+        if self.advance() {
+            self.records.push(Record { seq, at, host, cause, what: what() });
         }
-        if self.records.len() >= RECORDS_MAX {
-            self.first += RECORDS_MAX as u64 / 4;
-            self.past -= RECORDS_MAX / 4;
-            self.records.drain(..RECORDS_MAX / 4);
-        }
-        self.records.push(Record { seq, at, host, cause, what: what() });
         Some(seq)
     }
 
-    fn index(&self, seq: u64) -> usize {
-        let index = usize::try_from(seq.saturating_sub(self.first)).unwrap_or(usize::MAX);
-        index.min(self.past)
+    pub(super) fn push_event(
+        &mut self,
+        at: Instant,
+        host: Option<HostIdx>,
+        event: impl FnOnce() -> Event,
+    ) {
+        let seq = self.next;
+        if self.watch.wants_records() && self.advance() {
+            self.events.push(EventRecord { seq, at, host, event: event() });
+        }
+    }
+
+    /// Uses up the next number. Returns false if its entry is already kept.
+    fn advance(&mut self) -> bool {
+        self.next += 1;
+        if self.next <= self.kept.end {
+            return false;
+        }
+        if self.kept.end - self.kept.start >= RECORDS_MAX {
+            self.kept.start += RECORDS_MAX / 4;
+            self.records.drain(..self.record_index(self.kept.start));
+            self.events.drain(..self.event_index(self.kept.start));
+        }
+        self.kept.end = self.next;
+        true
+    }
+
+    /// The number of past records before `seq`.
+    fn record_index(&self, seq: u64) -> usize {
+        self.records.partition_point(|record| record.seq < seq.min(self.next))
+    }
+
+    /// The number of past events before `seq`.
+    fn event_index(&self, seq: u64) -> usize {
+        self.events.partition_point(|event| event.seq < seq.min(self.next))
     }
 
     pub(super) fn mark_carrying(&mut self, seq: u64) {
-        let index = self.index(seq);
+        let index = self.record_index(seq);
         if let Some(Record { what: What::Arrived { carrying, .. }, .. }) =
             self.records.get_mut(index)
         {
@@ -98,27 +129,32 @@ impl Recorder {
     }
 
     pub(super) fn since(&self, seq: u64) -> &[Record] {
-        &self.records[self.index(seq)..self.past]
+        &self.records[self.record_index(seq)..self.record_index(self.next)]
+    }
+
+    pub(super) fn events_since(&self, seq: u64) -> &[EventRecord] {
+        &self.events[self.event_index(seq)..self.event_index(self.next)]
     }
 
     pub(super) const fn next_seq(&self) -> u64 {
-        self.first + self.past as u64
+        self.next
     }
 
     /// Moves to the point where `next` is the next sequence number.
     fn go_to(&mut self, next: u64) {
-        if next < self.first {
-            // Those records were dropped, and the replay will create them again.
-            self.records.clear();
-            self.first = next;
+        if (self.kept.start..=self.kept.end).contains(&next) {
+            self.next = next;
+        } else {
+            // The entries around that point were dropped, and the replay will create them again.
+            *self = Self::starting_at(next, self.watch);
         }
-        let past = usize::try_from(next - self.first).unwrap_or(usize::MAX);
-        self.past = past.min(self.records.len());
     }
 
-    /// Drops the records after this moment.
+    /// Drops the entries after this moment.
     pub(super) fn discard_future(&mut self) {
-        self.records.truncate(self.past);
+        self.records.truncate(self.record_index(self.next));
+        self.events.truncate(self.event_index(self.next));
+        self.kept.end = self.next;
     }
 }
 

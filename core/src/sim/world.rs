@@ -4,6 +4,8 @@
 //! events and a journal of actions. At any instant events come before actions, so that a replay
 //! applies each action to exactly the same state.
 
+mod operations;
+
 use alloc::{
     string::{String, ToString as _},
     sync::Arc,
@@ -11,15 +13,20 @@ use alloc::{
 };
 
 use super::{
-    Action, AppPlan, Flight, HostIdx, HostView, Invariant, Ledger, Plan, Record, Runs, TimedAction,
-    What,
+    AppPlan, EventRecord, Flight, HostIdx, HostView, Invariant, Ledger, Plan, Record, Runs, What,
+    apps::{
+        Applications, load::LoadState, lock::LockState, pipeline::PipelineState,
+        reader::ReaderState, subscriber::SubscriberState,
+    },
     check::{Checks, Losses},
     digest::Digest,
     host::Host,
     image,
+    journal::Journal,
     net::Net,
     plan::PlanError,
     queue::{Event, Queue},
+    sync::SyncState,
     terminal::{Program, Terminal},
     time_travel::{Checkpoints, Recorder, Watch},
     workload::App,
@@ -27,7 +34,6 @@ use super::{
 };
 use crate::{
     Node,
-    client::Value,
     config::Config,
     explain::{Reason, Why},
     id::NodeId,
@@ -43,7 +49,7 @@ pub struct World {
     plan: Arc<Plan>,
     config: Arc<Config>,
     state: State,
-    journal: Vec<TimedAction>,
+    journal: Journal,
     recorder: Recorder,
     checkpoints: Checkpoints,
     out: ScratchOutbox,
@@ -140,6 +146,13 @@ impl World {
                 hosts,
                 net,
                 apps,
+                applications: Applications::default(),
+                lock: LockState::default(),
+                reader: ReaderState::default(),
+                load: LoadState::default(),
+                pipeline: PipelineState::default(),
+                subscriber: SubscriberState::default(),
+                sync: SyncState::default(),
                 operator: super::operator::Operator::default(),
                 program: None,
                 last_wait_id: 0,
@@ -151,7 +164,7 @@ impl World {
             },
             plan: Arc::new(plan),
             config: Arc::new(config),
-            journal: Vec::new(),
+            journal: Journal::default(),
             recorder: Recorder::new(watch),
             checkpoints: Checkpoints::default(),
         };
@@ -167,30 +180,6 @@ impl World {
         }
         world.checkpoint();
         Ok(world)
-    }
-
-    /// Rebuilds a run from its journal and plays it to `until`.
-    ///
-    /// # Errors
-    /// As [`World::new`].
-    pub fn replay(plan: Plan, journal: &[TimedAction], until: Instant) -> Result<Self, String> {
-        let mut world = Self::new(plan)?;
-        world.expect(journal);
-        world.seek(until);
-        Ok(world)
-    }
-
-    /// Adds future actions: each happens at its time. Replaces those planned before.
-    pub fn expect(&mut self, actions: &[TimedAction]) {
-        self.discard_future();
-        self.journal.extend(actions.iter().filter(|entry| entry.at >= self.state.now).cloned());
-        self.journal[self.state.applied..].sort_by_key(|entry| entry.at);
-    }
-
-    /// Replaces the future by the entries of a whole journal that are not carried out yet.
-    pub(super) fn replace_future(&mut self, journal: &[TimedAction]) {
-        let ahead = journal.get(self.state.applied..).unwrap_or_default();
-        self.expect(ahead);
     }
 
     /// A cheap copy without past records, for experiments.
@@ -232,12 +221,6 @@ impl World {
         self.config.cluster_node_timeout_ms
     }
 
-    fn discard_future(&mut self) {
-        self.journal.truncate(self.state.applied);
-        self.checkpoints.discard_future(self.state.now);
-        self.recorder.discard_future();
-    }
-
     /// The plan.
     #[must_use]
     pub fn plan(&self) -> &Plan {
@@ -253,8 +236,7 @@ impl World {
     /// When the next event (or expected action) is due.
     #[must_use]
     pub fn next_event_at(&self) -> Instant {
-        let action = self.journal.get(self.state.applied).map_or(Instant::NEVER, |entry| entry.at);
-        self.state.queue.next_at().min(action)
+        self.state.queue.next_at().min(self.next_operation_at())
     }
 
     /// Carries out exactly one event; false when nothing is left to happen.
@@ -284,25 +266,6 @@ impl World {
         RunEnd::Budget
     }
 
-    /// Applies an action now and adds it to the journal. Later journal entries are dropped.
-    pub fn act(&mut self, action: Action) {
-        self.apply_now(action);
-    }
-
-    /// Sends a command to a machine, as [`Action::Command`] does. Returns `None` if the process is
-    /// not running or does not reply immediately.
-    pub fn ask(&mut self, host: HostIdx, args: Vec<String>) -> Option<Value> {
-        self.apply_now(Action::Command(host, args))
-    }
-
-    pub(super) fn apply_now(&mut self, action: Action) -> Option<Value> {
-        // Finish this instant's events first, as a replay would.
-        self.finish(self.state.now);
-        self.discard_future();
-        self.journal.push(TimedAction { at: self.state.now, action });
-        self.apply_next()
-    }
-
     /// Moves to time `at`: backwards by checkpoint and replay, forwards by running. Scheduled
     /// actions happen on the way.
     pub fn seek(&mut self, at: Instant) {
@@ -319,19 +282,19 @@ impl World {
         self.clone()
     }
 
-    /// All actions, both past and scheduled.
-    #[must_use]
-    pub fn journal(&self) -> &[TimedAction] {
-        &self.journal
-    }
-
     /// The records from `from_seq` on that are still kept.
     #[must_use]
     pub fn records(&self, from_seq: u64) -> &[Record] {
         self.recorder.since(from_seq)
     }
 
-    /// The number that the next record will get.
+    /// The events of named applications and resyncs from `from_seq` on that are still kept.
+    #[must_use]
+    pub fn events(&self, from_seq: u64) -> &[EventRecord] {
+        self.recorder.events_since(from_seq)
+    }
+
+    /// The number that the next record or event will get.
     #[must_use]
     pub fn next_seq(&self) -> u64 {
         self.recorder.next_seq()
@@ -357,6 +320,12 @@ impl World {
             clock_ahead_ms: host.clock_offset_ms,
         };
         self.state.hosts.iter().map(view).collect()
+    }
+
+    /// The client port of each machine.
+    #[must_use]
+    pub fn ports(&self) -> Vec<u16> {
+        self.state.hosts.iter().map(|host| host.port).collect()
     }
 
     pub(super) const fn state(&self) -> &State {
@@ -491,6 +460,11 @@ impl World {
         for app in &mut self.state.apps {
             app.is_stopped = true;
         }
+        let running = self.state.applications.iter().filter(|(_, app)| !app.is_stopped());
+        let ids: Vec<_> = running.map(|(id, _)| id).collect();
+        for id in ids {
+            self.turn().stop_application(id);
+        }
     }
 
     fn turn(&mut self) -> Turn<'_> {
@@ -508,8 +482,7 @@ impl World {
     /// One event or expected action at or before `until`.
     fn advance(&mut self, until: Instant) -> Advance {
         let event_at = self.state.queue.next_at();
-        let action_at =
-            self.journal.get(self.state.applied).map_or(Instant::NEVER, |entry| entry.at);
+        let action_at = self.next_operation_at();
         let at = event_at.min(action_at);
         if at > until || at == Instant::NEVER {
             return Advance::Nothing;
@@ -531,20 +504,6 @@ impl World {
     fn finish(&mut self, at: Instant) {
         while self.advance(at) != Advance::Nothing {}
         self.state.now = self.state.now.max(at);
-    }
-
-    fn apply_next(&mut self) -> Option<Value> {
-        let action = self.journal.get(self.state.applied)?.action.clone();
-        self.state.applied += 1;
-        let mut turn = self.turn();
-        turn.state.trace.word(0xAC71);
-        let known = |host: &HostIdx| usize::from(host.0) < turn.state.hosts.len();
-        // A share link may name machines that its plan does not have.
-        if !action.hosts().iter().all(known) {
-            return None;
-        }
-        turn.record(None, || What::Did(action.clone()));
-        turn.apply(action)
     }
 
     #[cfg(test)]

@@ -10,6 +10,10 @@ use litemap::LiteMap;
 
 use super::{
     HostIdx, Plan, What,
+    apps::{
+        Applications, load::LoadState, lock::LockState, pipeline::PipelineState,
+        reader::ReaderState, subscriber::SubscriberState,
+    },
     check::Checks,
     digest::Digest,
     host::Host,
@@ -17,6 +21,7 @@ use super::{
     operator::Operator,
     queue::{Event, Queue},
     replicated_writes::PendingWrites,
+    sync::SyncState,
     terminal::Program,
     time_travel::Recorder,
     workload::App,
@@ -31,6 +36,14 @@ pub(super) struct State {
     pub hosts: Vec<Host>,
     pub net: Net,
     pub apps: Vec<App>,
+    /// The connections and timers of the named applications.
+    pub applications: Applications,
+    pub lock: LockState,
+    pub reader: ReaderState,
+    pub load: LoadState,
+    pub pipeline: PipelineState,
+    pub subscriber: SubscriberState,
+    pub sync: SyncState,
     pub operator: Operator,
     /// The running cluster manager.
     pub program: Option<Program>,
@@ -58,6 +71,8 @@ impl State {
         for app in &self.apps {
             app.digest(&mut digest);
         }
+        self.applications.digest(&mut digest);
+        self.sync.digest(&mut digest);
         self.operator.digest(&mut digest);
         if let Some(program) = &self.program {
             program.digest(&mut digest);
@@ -91,6 +106,7 @@ impl Turn<'_> {
             }
             Event::ImageWritten { host, generation } => self.on_image_written(host, generation),
             Event::DataWritten { host, generation } => self.on_data_written(host, generation),
+            Event::Transfer { conn } => self.on_transfer_due(conn),
             Event::Job { n } => self.step_job(n),
             Event::AppTick { app } => {
                 self.app_tick(app);
@@ -98,7 +114,20 @@ impl Turn<'_> {
             }
             Event::AppTimeout { app, request } => self.app_timeout(app, request),
             Event::Program { wait_id } => self.wake_program(wait_id),
+            Event::ServerFree { host } => self.on_server_free(host),
+            Event::Application { app, generation, due } => {
+                self.on_application_due(app, generation, due)
+            }
         }
+    }
+
+    /// Adds an event if recording is on.
+    pub(super) fn record_event(
+        &mut self,
+        host: Option<HostIdx>,
+        event: impl FnOnce() -> super::Event,
+    ) {
+        self.recorder.push_event(self.state.now, host, event);
     }
 
     /// Adds a record if recording is on, and returns its sequence number.
