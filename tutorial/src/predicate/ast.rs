@@ -184,6 +184,12 @@ pub(crate) enum Path {
     Ledger(&'static str),
     /// A ledger field of one application.
     App(Box<Term>, &'static str),
+    /// A counter of named applications or of resyncs.
+    Counter {
+        topic: &'static str,
+        subject: Option<Box<Term>>,
+        field: &'static str,
+    },
 }
 
 /// Events of one name with conditions on their fields.

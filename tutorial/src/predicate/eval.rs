@@ -214,6 +214,10 @@ impl Scope<'_> {
             }
             Path::Voters => Value::count(facts.voters()),
             Path::Ledger(field) => facts.ledger(None, field),
+            Path::Counter { topic, subject, field } => {
+                let subject = subject.as_ref().map(|term| self.value(term, env).0);
+                facts.counter(topic, subject.as_ref(), field)
+            }
             Path::App(app, field) => {
                 with_port(app, &|app| facts.ledger(Some(usize::from(app)), field))
             }

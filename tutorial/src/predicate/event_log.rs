@@ -23,27 +23,36 @@ impl EventLog {
 
     /// Reads the new records. Returns true if there were any.
     pub(crate) fn read(&mut self, world: &World) -> bool {
-        let fresh = world.records(self.next);
-        let Some(last) = fresh.last() else { return false };
-        let next = last.seq + 1;
+        let (records, app_events) = (world.records(self.next), world.events(self.next));
+        if records.is_empty() && app_events.is_empty() {
+            return false;
+        }
+        let known = self.events.len();
         with_ports(world, |ports| {
-            let wanted = fresh.iter().filter(|record| may_matter(&self.names, &record.what));
-            let events = wanted.filter_map(|record| ports.event(record));
+            let wanted = records.iter().filter(|record| may_matter(&self.names, &record.what));
+            let events = wanted
+                .filter_map(|record| ports.event(record))
+                .chain(app_events.iter().filter_map(|record| ports.app_event(record)));
             self.events.extend(events.filter(|event| self.names.contains(&event.name)));
         });
-        self.next = next;
+        self.events[known..].sort_by_key(|event| event.seq);
+        self.next = world.next_seq();
         true
     }
 
     /// Drops the events that a rewind or fork has undone. Returns the last remaining event.
     pub(crate) fn reconcile(&mut self, world: &World) -> Option<&Event> {
         with_ports(world, |ports| {
-            let happened = |event: &Event| match world.records(event.seq).first() {
-                // The world drops old records. Their events cannot be compared, and are kept.
-                Some(record) => {
-                    record.seq != event.seq || ports.event(record).as_ref() == Some(event)
+            let happened = |event: &Event| match (world.records(event.seq), world.events(event.seq))
+            {
+                ([record, ..], _) if record.seq == event.seq => {
+                    ports.event(record).as_ref() == Some(event)
                 }
-                None => false,
+                (_, [record, ..]) if record.seq == event.seq => {
+                    ports.app_event(record).as_ref() == Some(event)
+                }
+                // The world drops old records. Their events cannot be compared, and are kept.
+                _ => event.seq < world.next_seq(),
             };
             while self.events.last().is_some_and(|last| !happened(last)) {
                 self.events.pop();
@@ -90,7 +99,8 @@ fn may_matter(names: &[&str], what: &What) -> bool {
 /// present.
 pub(crate) fn is_in_history(world: &World, tail: &Record) -> bool {
     match world.records(tail.seq).first() {
-        Some(record) => record.seq != tail.seq || record == tail,
+        Some(record) if record.seq == tail.seq => record == tail,
+        Some(_) => world.events(tail.seq).first().is_none_or(|event| event.seq != tail.seq),
         None => false,
     }
 }

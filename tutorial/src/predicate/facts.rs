@@ -10,7 +10,11 @@ use slotscope_core::{
     time::Instant,
 };
 
-use super::value::Value;
+use super::{
+    apps::{Counters, TOPICS},
+    value::Value,
+};
+use crate::hashing::slots_given_away;
 
 /// The state at one moment.
 #[derive(Clone, Debug, Default)]
@@ -19,6 +23,8 @@ pub struct WorldState {
     pub now: Instant,
     pub(crate) nodes: Vec<NodeFacts>,
     pub(crate) ledgers: Vec<Ledger>,
+    /// The counters of each topic.
+    counters: Vec<(&'static str, Vec<Counters>)>,
     ports_by_id: Vec<(NodeId, u16)>,
 }
 
@@ -30,6 +36,8 @@ pub(crate) struct NodeFacts {
     frozen: bool,
     /// Whether it belongs to a cluster.
     is_node: bool,
+    /// The slots that it owned at the start.
+    planned_slots: Vec<(Slot, Slot)>,
     snapshot: Option<Snapshot>,
     sentinel: Option<SentinelView>,
 }
@@ -46,6 +54,12 @@ impl WorldState {
                 up: host.up,
                 frozen: host.frozen,
                 is_node: host.runs.is_node(),
+                planned_slots: world
+                    .plan()
+                    .nodes
+                    .get(usize::from(at.0))
+                    .map(|node| node.slots.clone())
+                    .unwrap_or_default(),
                 snapshot,
                 sentinel: world.sentinel(at),
             });
@@ -57,7 +71,20 @@ impl WorldState {
         let port = |id| facts.nodes.get(usize::from(world.host_of(id)?.0)).map(|node| node.port);
         facts.ports_by_id = ids.into_iter().filter_map(|id| Some((id, port(id)?))).collect();
         facts.ledgers = (0..world.apps()).filter_map(|n| world.ledger(n)).cloned().collect();
+        facts.counters = TOPICS.iter().map(|topic| (topic.name, (topic.capture)(world))).collect();
         facts
+    }
+
+    /// `topic.field` or `topic(subject).field`
+    pub(crate) fn counter(&self, topic: &str, subject: Option<&Value>, field: &str) -> Value {
+        self.counters
+            .iter()
+            .filter(|(name, _)| *name == topic)
+            .flat_map(|(_, all)| all)
+            .filter(|counters| counters.subject.as_ref() == subject)
+            .flat_map(|counters| &counters.values)
+            .find(|(name, _)| *name == field)
+            .map_or(Value::Unknown, |(_, value)| value.clone())
     }
 
     /// The ports of the running nodes. If the world has a cluster, standalone servers are left out.
@@ -202,6 +229,15 @@ impl WorldState {
                     });
                 }
                 Value::Int(i64::from(set.len()))
+            }
+            "moved_slots" => {
+                let moved = |node: &NodeFacts| {
+                    Some(slots_given_away(
+                        &node.planned_slots,
+                        &node.snapshot.as_ref()?.myself().slots,
+                    ))
+                };
+                Value::count(self.nodes.iter().filter_map(moved).sum())
             }
             "size" => Value::count(self.voters()),
             "open" => {

@@ -17,8 +17,9 @@
 //!
 //! Nodes are named by their client port. A single lower-case letter is a variable: its first use in
 //! an event pattern binds it for all later clauses of the check. `schema` lists the events and
-//! their fields. Whole states are never compared.
+//! their fields, and `apps` those of named applications. Whole states are never compared.
 
+mod apps;
 mod ast;
 mod error;
 mod eval;
@@ -44,7 +45,7 @@ pub(crate) use eval::{Env, Evaluation, Scope};
 pub(crate) use event_log::{EventLog, is_in_history};
 pub use facts::WorldState;
 pub use query::Query;
-pub use schema::{EVENTS, event_schema};
+pub use schema::event_schema;
 pub use trace::{Event, Moment, Ports, refusal_id};
 pub use value::Value;
 pub(crate) use watcher::{Watcher, run_until};

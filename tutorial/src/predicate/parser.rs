@@ -5,7 +5,7 @@ use super::{
     ast::{Expr, Mode, Op, Pattern, Predicate, Source, Term},
     error::{Cause, PredicateError},
     lexer::{Token, TokenKind, tokens},
-    schema::{EVENTS, event_schema},
+    schema::{event_schema, events},
 };
 
 /// How deep brackets may nest.
@@ -71,8 +71,12 @@ impl<'a> Parser<'a> {
         kind
     }
 
+    pub(super) fn is_next(&self, symbol: &str) -> bool {
+        matches!(self.peek(), Some(TokenKind::Symbol(s)) if *s == symbol)
+    }
+
     pub(super) fn eat(&mut self, symbol: &str) -> bool {
-        let found = matches!(self.peek(), Some(TokenKind::Symbol(s)) if *s == symbol);
+        let found = self.is_next(symbol);
         self.pos += usize::from(found);
         found
     }
@@ -245,7 +249,8 @@ impl<'a> Parser<'a> {
         Ok(Expr::Chain(chain))
     }
 
-    /// `used("CLUSTER FAILOVER") on 7005`: short for a `command` event.
+    /// `used("CLUSTER FAILOVER") on 7005`: short for a `command` event. Without `on`, the line of an
+    /// `operation` matches too.
     fn used(&mut self) -> Result<Expr, PredicateError> {
         let from = self.pos - 1;
         self.expect_symbol("(")?;
@@ -254,10 +259,14 @@ impl<'a> Parser<'a> {
         };
         self.expect_symbol(")")?;
         let mut fields = vec![("text", Op::Has, Term::Text(command))];
-        if self.eat_word("on") {
+        let has_node = self.eat_word("on");
+        if has_node {
             fields.push(("node", Op::Eq, self.term()?));
         }
-        Ok(Expr::Chain(vec![Pattern { text: self.text_from(from), name: "command", fields }]))
+        let saw = |name| {
+            Expr::Chain(vec![Pattern { text: self.text_from(from), name, fields: fields.clone() }])
+        };
+        Ok(if has_node { saw("command") } else { Expr::Or(vec![saw("command"), saw("operation")]) })
     }
 
     fn comparison(&mut self) -> Result<Expr, PredicateError> {
@@ -383,7 +392,7 @@ impl<'a> Parser<'a> {
         let name = self.name()?;
         let Some((name, known)) = event_schema(&name) else {
             self.pos -= 1;
-            let names: Vec<&str> = EVENTS.iter().map(|(name, _)| *name).collect();
+            let names: Vec<&str> = events().map(|(name, _)| name).collect();
             return Err(self.error(Cause::UnknownEvent { known: names }));
         };
         let mut fields = Vec::new();

@@ -2,6 +2,7 @@
 
 use super::{
     PredicateError,
+    apps::TOPICS,
     ast::{Path, Term},
     parser::Parser,
     schema::{CLUSTER, LEDGER, NODE, VIEW},
@@ -15,6 +16,14 @@ impl Parser<'_> {
         name: &str,
         ledger: bool,
     ) -> Result<Option<Path>, PredicateError> {
+        if let Some(topic) = TOPICS.iter().find(|topic| topic.name == name)
+            && (self.is_next("(") || self.is_next("."))
+        {
+            let subject = self.is_next("(").then(|| self.argument()).transpose()?;
+            self.expect_symbol(".")?;
+            let field = self.field(topic.fields)?;
+            return Ok(Some(Path::Counter { topic: topic.name, subject, field }));
+        }
         if ledger && name == "app" {
             let app = self.argument()?;
             self.expect_symbol(".")?;

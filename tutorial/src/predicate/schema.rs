@@ -3,8 +3,10 @@
 //! The first field is the one meant when a pattern names none: `Fail{7002}` is
 //! `Fail{about:7002}`. Nodes are ports, times are milliseconds.
 
-/// Name and fields of every event, in the order in which `trace` fills them.
-pub const EVENTS: &[(&str, &[&str])] = &[
+use super::apps::TOPICS;
+
+/// Name and fields of the general events, in the order in which `trace` fills them.
+const EVENTS: &[(&str, &[&str])] = &[
     // Failure detection.
     ("Suspected", &["about", "node", "silent_ms", "limit_ms"]),
     ("Trusted", &["about", "node"]),
@@ -58,6 +60,10 @@ pub const EVENTS: &[(&str, &[&str])] = &[
     ("Followed", &["to", "client", "write"]),
     ("LostWrite", &["write", "client"]),
     ("MapLoaded", &["client"]),
+    ("AppStarted", &["app"]),
+    ("AppPaused", &["app"]),
+    ("AppResumed", &["app"]),
+    ("AppStopped", &["app"]),
     // The world.
     ("Up", &["node"]),
     ("Down", &["node"]),
@@ -81,16 +87,23 @@ pub const EVENTS: &[(&str, &[&str])] = &[
     ("fix", &[]),
     ("leave", &["node", "away_ms", "role"]),
     ("command", &["text", "node"]),
+    ("operation", &["text"]),
 ];
+
+/// Name and fields of every event.
+pub(super) fn events() -> impl Iterator<Item = (&'static str, &'static [&'static str])> {
+    EVENTS.iter().chain(TOPICS.iter().flat_map(|topic| topic.events)).copied()
+}
 
 /// The event of this name and its fields.
 #[must_use]
 pub fn event_schema(name: &str) -> Option<(&'static str, &'static [&'static str])> {
-    EVENTS.iter().find(|(known, _)| *known == name).copied()
+    events().find(|(known, _)| *known == name)
 }
 
 /// Fields of `cluster.…`.
-pub(super) const CLUSTER: &[&str] = &["covered", "size", "epoch", "epochs_distinct", "open", "lag"];
+pub(super) const CLUSTER: &[&str] =
+    &["covered", "size", "epoch", "epochs_distinct", "open", "lag", "moved_slots"];
 /// Fields of `node(…).…`.
 pub(super) const NODE: &[&str] = &[
     "role",

@@ -4,7 +4,7 @@ use slotscope_core::{
     epoch::Epoch,
     explain::{DelayedElection, FailVerdict, Reason, VoteRefusal, VoteVerdict},
     id::NodeId,
-    sim::{Action, ClientEvent, HostIdx, Record, What},
+    sim::{Action, ClientEvent, HostIdx, Operation, Plan, Record, What, World},
     slot::Slot,
     time::Instant,
 };
@@ -240,10 +240,32 @@ fn actions_of_random_faults_are_events_too() {
 
 #[test]
 fn every_event_has_one_name_and_fields_of_its_own() {
-    for (at, (name, fields)) in EVENTS.iter().enumerate() {
-        assert!(EVENTS[..at].iter().all(|(other, _)| other != name), "{name} stands twice");
+    for (at, (name, fields)) in schema::events().enumerate() {
+        assert!(schema::events().take(at).all(|(other, _)| other != name), "{name} stands twice");
         for (at, field) in fields.iter().enumerate() {
             assert!(!fields[..at].contains(field), "{name}.{field} stands twice");
         }
     }
+}
+
+#[test]
+fn operations_are_ordered_among_the_other_events() {
+    let mut world = World::new(Plan::cluster(1, 3, 1)).unwrap();
+    for line in ["lock start A", "kill 7003", "pause A"] {
+        world.seek(world.now().plus_ms(3000));
+        let args: Vec<&str> = line.split(' ').collect();
+        world.apply(Operation::parse(&args, &world.ports()).unwrap().remove(0)).unwrap();
+    }
+    for (text, expected) in [
+        (r#"A: used("pause A")"#, true),
+        (r#"A: used("pause B")"#, false),
+        ("A: count(operation) == 2", true),
+        ("T: saw LockAcquired before kill before AppPaused", true),
+        ("T: saw kill before LockAcquired", false),
+        ("L: lock.double_holders == 0", true),
+    ] {
+        let mut watcher = Watcher::new(Predicate::parse(text).unwrap(), 0);
+        assert_eq!(watcher.evaluate(&world).holds(), expected, "{text}");
+    }
+    assert!(Predicate::parse("L: lock.doubles == 0").is_err());
 }

@@ -9,11 +9,11 @@ use slotscope_core::{
         Reason, Resync, SentinelVerdict, VoteRefusal,
     },
     id::NodeId,
-    sim::{Action, ClientEvent, FlightKind, HostIdx, Record, What},
+    sim::{Action, ClientEvent, EventRecord, FlightKind, HostIdx, Record, What},
     time::Instant,
 };
 
-use super::{schema::event_schema, value::Value};
+use super::{apps, schema::event_schema, value::Value};
 
 /// A moment of the run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -31,13 +31,21 @@ pub struct Event {
     pub seq: u64,
     /// World time.
     pub at: Instant,
-    /// One of [`super::EVENTS`].
+    /// A name that [`event_schema`] knows.
     pub name: &'static str,
     /// Its fields, in the order of the schema.
     pub fields: Vec<(&'static str, Value)>,
 }
 
 impl Event {
+    fn new(seq: u64, at: Instant, (name, values): RawEvent) -> Option<Self> {
+        let known = event_schema(name);
+        debug_assert!(known.is_some(), "lessons cannot ask for {name}");
+        let (name, fields) = known?;
+        debug_assert_eq!(fields.len(), values.len(), "{name}");
+        Some(Self { seq, at, name, fields: fields.iter().copied().zip(values).collect() })
+    }
+
     /// The value of a field; unknown if there is none.
     pub(crate) fn field(&self, name: &str) -> &Value {
         const UNKNOWN: &Value = &Value::Unknown;
@@ -71,7 +79,8 @@ impl fmt::Debug for Ports<'_> {
     }
 }
 
-type RawEvent = (&'static str, Vec<Value>);
+/// The name of an event, and the values of its fields.
+pub(super) type RawEvent = (&'static str, Vec<Value>);
 
 impl Ports<'_> {
     /// Converts a record into an event, if the schema has one for it.
@@ -98,15 +107,20 @@ impl Ports<'_> {
         if name.is_empty() {
             return None;
         }
-        let known = event_schema(name);
-        debug_assert!(known.is_some(), "lessons cannot ask for {name}");
-        let (name, fields) = known?;
-        debug_assert_eq!(fields.len(), values.len(), "{name}");
-        let fields = fields.iter().copied().zip(values).collect();
-        Some(Event { seq: record.seq, at: record.at, name, fields })
+        Event::new(record.seq, record.at, (name, values))
     }
 
-    fn host(&self, host: HostIdx) -> Value {
+    /// Like [`Ports::event`], for an event of a named application or a resync.
+    pub(super) fn app_event(&self, record: &EventRecord) -> Option<Event> {
+        Event::new(record.seq, record.at, apps::event(&record.event, *self)?)
+    }
+
+    /// The port of each machine.
+    pub(super) fn all(&self) -> Vec<u16> {
+        (0..=u16::MAX).map(HostIdx).map_while(self.host_port).collect()
+    }
+
+    pub(super) fn host(&self, host: HostIdx) -> Value {
         Value::port((self.host_port)(host))
     }
 

@@ -38,6 +38,16 @@ impl Value {
         Self::Int(i64::try_from(n).unwrap_or(i64::MAX))
     }
 
+    /// A duration.
+    pub(super) fn millis(ms: u64) -> Self {
+        Self::Ms(i64::try_from(ms).unwrap_or(i64::MAX))
+    }
+
+    /// `yes` or `no`.
+    pub(super) const fn flag(is_set: bool) -> Self {
+        Self::Word(if is_set { "yes" } else { "no" })
+    }
+
     fn number(&self) -> Option<i64> {
         match self {
             Self::Int(n) | Self::Ms(n) => Some(*n),

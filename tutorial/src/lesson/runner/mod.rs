@@ -76,8 +76,7 @@ impl CheckRunner {
         let rewound = self.reconcile(world);
         let fresh = self.log.read(world);
         if rewound || fresh || self.last_record.is_none() {
-            let last = world.next_seq().checked_sub(1);
-            self.last_record = last.and_then(|last| world.records(last).first().cloned());
+            self.last_record = world.records(0).last().cloned();
             if self.needs_state {
                 self.facts = WorldState::capture(world);
             }
