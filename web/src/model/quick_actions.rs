@@ -145,7 +145,7 @@ pub fn command_for(action: &Action, picture: &Picture) -> Option<String> {
             let sides: Vec<String> = groups.iter().map(|g| ports(g)).collect();
             format!("# block all traffic between {}", sides.join(" and "))
         }
-        Action::Heal => "iptables -F; tc qdisc del dev eth0 root".into(),
+        Action::Heal => "# delete the iptables and tc rules that you added, one by one".into(),
         Action::Move(slot, h) => {
             format!("# slot {slot} to {0}: redis-cli --cluster reshard 127.0.0.1:{0} …", port(h))
         }
