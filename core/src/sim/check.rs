@@ -242,7 +242,7 @@ impl Turn<'_> {
             .any(|(from, to)| (*from..=*to).contains(&slot));
         if moved {
             losses.moving += 1;
-        } else if by_operator {
+        } else if by_operator || is_atomic && checks.operator_actions.assigned.contains(&slot) {
             losses.by_hand += 1;
         } else if is_atomic && !checks.had_crash_or_failover {
             let text = format!("slots that moved at once lost the acknowledged write {write}");

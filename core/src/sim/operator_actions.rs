@@ -5,7 +5,7 @@
 //! with the slots that it can affect. It excuses only the loss of earlier writes in those slots;
 //! any other loss is still detected.
 
-use alloc::{collections::BTreeMap, vec::Vec};
+use alloc::{collections::{BTreeMap, BTreeSet}, vec::Vec};
 
 use crate::{
     server::command::{self, Changes},
@@ -21,6 +21,9 @@ pub(super) struct OperatorActions {
     all: Option<Instant>,
     /// Slot ranges that an operator has migrated atomically. That alone excuses no loss.
     pub atomic_ranges: Vec<(Slot, Slot)>,
+    /// Slots that were assigned with `SETSLOT … NODE`. The old owner acknowledges writes until it
+    /// hears of that, and then deletes them, so an atomic migration cannot protect these slots.
+    pub assigned: BTreeSet<Slot>,
 }
 
 impl OperatorActions {
@@ -33,6 +36,9 @@ impl OperatorActions {
         }
         for slot in named_slots(args) {
             self.slots.insert(slot, now);
+            if args.get(3).is_some_and(|state| state.eq_ignore_ascii_case(b"NODE")) {
+                self.assigned.insert(slot);
+            }
         }
         match command::changes(args) {
             Changes::Nothing => {}
@@ -78,6 +84,23 @@ fn named_slots(args: &[&[u8]]) -> Vec<Slot> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::sim::play;
+
+    #[test]
+    fn assigning_a_slot_by_hand_is_not_blamed_on_an_atomic_migration() {
+        let trace = play(
+            "world masters=3 replicas=0 seed=4 timeout=2000 clients=0 latency=20000\n\
+             app every=5000 keys=20 tag=bar\n\
+             run 5s\n\
+             tell n1 CLUSTER MIGRATESLOTS SLOTSRANGE 5061 5061 NODE @n1\n\
+             tell n1 CLUSTER SETSLOT 5061 IMPORTING @n0\n\
+             tell n1 CLUSTER SETSLOT 5061 NODE @n1\n\
+             run 5s\n\
+             ----\n",
+        )
+        .unwrap();
+        assert!(trace.contains("acknowledged at 5.0") && !trace.contains("BROKEN"), "{trace}");
+    }
 
     #[test]
     fn a_command_excuses_only_earlier_writes_in_its_slots() {
