@@ -1,6 +1,6 @@
 //! A curve between two servers that avoids the servers between them.
 
-use super::{NodeGlyph, Scene, geometry::Point};
+use super::{NodeGlyph, Rect, Scene, geometry::Point};
 
 /// The minimum distance between a curve and a server that it passes.
 const CLEARANCE: f64 = 14.0;
@@ -26,7 +26,7 @@ pub fn detour(scene: &Scene, from: &NodeGlyph, to: &NodeGlyph) -> Option<(String
     {
         return None;
     }
-    let curve = Curve::avoiding(ends, &discs)?;
+    let curve = Curve::avoiding(ends, &discs, scene.frame.bounds())?;
     Some((curve.path(), curve.at(0.5)))
 }
 
@@ -38,7 +38,8 @@ pub fn detour_from_point(scene: &Scene, from: Point, to: Point) -> Option<String
     if Curve::with_offset(from, to, 0.0).is_clear(&discs, 0.0) {
         return None;
     }
-    Curve::avoiding([(from, 0.0), (to, 0.0)], &discs).map(|curve| curve.path())
+    Curve::avoiding([(from, 0.0), (to, 0.0)], &discs, scene.frame.bounds())
+        .map(|curve| curve.path())
 }
 
 /// A quadratic Bézier curve.
@@ -50,14 +51,19 @@ struct Curve {
 }
 
 impl Curve {
-    /// The gentlest arc, to either side, that is clear of these discs.
-    fn avoiding(ends: [(Point, f64); 2], discs: &[(Point, f64)]) -> Option<Self> {
+    /// The gentlest arc, to either side, that is clear of these discs and stays within `bounds`.
+    fn avoiding(ends: [(Point, f64); 2], discs: &[(Point, f64)], bounds: Rect) -> Option<Self> {
         let [(from, _), (to, _)] = ends;
         let steps = (1..=30_u32).map(|n| f64::from(n) * 14.0);
         let mut arcs = steps.flat_map(|offset| {
             [Self::with_offset(from, to, offset), Self::with_offset(from, to, -offset)]
         });
-        arcs.find(|curve| curve.is_clear(discs, CLEARANCE) && curve.shows_mark(&ends))
+        let is_inside = |curve: &Self| {
+            SAMPLES.iter().all(|t| (bounds.x..=bounds.right()).contains(&curve.at(*t).0))
+        };
+        arcs.find(|curve| {
+            is_inside(curve) && curve.is_clear(discs, CLEARANCE) && curve.shows_mark(&ends)
+        })
     }
 
     /// Whether a marker at the midpoint is clear of the servers at both ends.
@@ -104,9 +110,18 @@ impl Curve {
 mod tests {
     use super::*;
 
+    const STAGE: Rect = Rect::new((0.0, -200.0), (400.0, 600.0));
+
+    #[test]
+    fn a_curve_takes_the_longer_side_rather_than_leave_the_stage() {
+        let ends = [((20.0, 0.0), 0.0), ((20.0, 300.0), 0.0)];
+        let curve = Curve::avoiding(ends, &[((30.0, 150.0), 30.0)], STAGE).unwrap();
+        assert!(curve.at(0.5).0 > 60.0, "{curve:?}");
+    }
+
     #[test]
     fn the_marker_between_touching_servers_is_moved_aside() {
-        let curve = Curve::avoiding([((0.0, 0.0), 40.0), ((80.0, 0.0), 40.0)], &[]).unwrap();
+        let curve = Curve::avoiding([((0.0, 0.0), 40.0), ((80.0, 0.0), 40.0)], &[], STAGE).unwrap();
         assert!(curve.at(0.5).1.abs() > 40.0, "{curve:?}");
     }
 
@@ -117,7 +132,7 @@ mod tests {
         for off in [-20.0, 20.0] {
             let disc = ((150.0, off), 50.0);
             assert!(!Curve::with_offset(from, to, 0.0).is_clear(&[disc], 0.0));
-            let curve = Curve::avoiding([(from, 40.0), (to, 40.0)], &[disc]).unwrap();
+            let curve = Curve::avoiding([(from, 40.0), (to, 40.0)], &[disc], STAGE).unwrap();
             // The curve takes the shorter side.
             assert!(curve.is_clear(&[disc], CLEARANCE) && curve.at(0.5).1 * off < 0.0, "{curve:?}");
         }
