@@ -80,6 +80,19 @@ impl Rect {
         let reach = (self.width * dy.abs() + self.height * dx.abs()) / 2.0;
         distance < reach && self.overlap(&Self::between(from, to).grown(0.1)) > 0.0
     }
+
+    /// The point of the rectangle that is nearest to this one.
+    #[must_use]
+    pub fn nearest_to(&self, (x, y): Point) -> Point {
+        (x.clamp(self.x, self.right()), y.clamp(self.y, self.bottom()))
+    }
+
+    /// The distance to a point; 0 if it is inside.
+    #[must_use]
+    pub fn distance_to(&self, point: Point) -> f64 {
+        let (x, y) = self.nearest_to(point);
+        (point.0 - x).hypot(point.1 - y)
+    }
 }
 
 /// A count as a coordinate.

@@ -45,9 +45,7 @@ pub(super) fn labels(
     };
     // A label that is nearer to another server would seem to describe that one.
     let is_unambiguous = |place: &Rect| {
-        let distance = |(x, y): (f64, f64)| {
-            (x - x.clamp(place.x, place.right())).hypot(y - y.clamp(place.y, place.bottom()))
-        };
+        let distance = |point| place.distance_to(point);
         let mut others = cx.run.scene.layout.places.iter();
         others.all(|(_, at)| {
             distance(*at) > distance(centre) * if cx.run.scene.layout.has_rows { 0.8 } else { 0.95 }
@@ -67,9 +65,27 @@ pub(super) fn labels(
     })?;
     Some(html! {
         <g key={n.port} class={classes!(node::dim_class(cx, n))} data-testid="node-label" data-port={n.port.to_string()}>
+            { for leader_line(cx, n, place) }
             { text::draw(frame, &form, place, centre.0) }
         </g>
     })
+}
+
+/// Joins a label to its server if another server is about as near.
+pub(super) fn leader_line(cx: ViewContext<'_>, n: &NodeGlyph, label: Rect) -> Option<Html> {
+    let gap = |node: &NodeGlyph| label.distance_to(node.position.centre()) - node.position.r;
+    let mut others =
+        cx.run.scene.nodes.iter().filter(|other| other.host != n.host && other.is_shown());
+    if !others.any(|other| gap(other) < gap(n) + n.position.r * 0.6) {
+        return None;
+    }
+    let (x, y) = n.position.centre();
+    let (from_x, from_y) = label.nearest_to((x, y));
+    let part = n.position.r * 0.85 / label.distance_to((x, y)).max(1.0);
+    let (to_x, to_y) = (x + (from_x - x) * part, y + (from_y - y) * part);
+    Some(
+        html! { <path class="stage-leader" d={format!("M{from_x:.1} {from_y:.1}L{to_x:.1} {to_y:.1}")} /> },
+    )
 }
 
 /// In the Lab, says "master" or "replica" next to a server that has no other label, if there is room.

@@ -5,7 +5,7 @@ use slotscope_tutorial::{Highlight, Layer};
 use yew::prelude::*;
 
 use super::{
-    ViewContext, applications, marks, node,
+    ViewContext, applications, marks, node, node_labels,
     text::{self, Line, Style},
     transcript::{format_command, truncate_reply},
 };
@@ -114,7 +114,13 @@ impl<'a> Requests<'a> {
         let (place, form) = beside.or_else(|| {
             Some((space.force(space.near(centre, text::size(frame, &forms[2])))?, &forms[2]))
         })?;
-        Some(self.fade_in(cx, text::draw(frame, form, place, centre.0)))
+        let leader = node_labels::leader_line(cx, self.node, place);
+        Some(
+            self.fade_in(
+                cx,
+                html! { <>{ for leader }{ text::draw(frame, form, place, centre.0) }</> },
+            ),
+        )
     }
 
     fn lines(&self, cx: ViewContext<'_>) -> Vec<Line> {
