@@ -7,7 +7,9 @@ let shown = { screen: "", face: "" };
 
 /** @param {HTMLElement} column @param {boolean} isNew Whether the screen or the question is new. */
 function restoreFocus(column, isNew) {
-  if (!isInColumn || !document.hasFocus() || document.activeElement !== document.body) return;
+  // After a task is solved, Enter must not repeat the last action.
+  const isSolved = column.querySelector(".lesson-verdict[data-state=passed]") && document.activeElement?.matches(".lesson-action");
+  if (!isInColumn || !document.hasFocus() || (document.activeElement !== document.body && !isSolved)) return;
   // Where the reader has to choose, one more Enter must not choose for them.
   const mustChoose = column.querySelector("button.lesson-choice, .lesson-action, .by-hand, .link-card");
   const isDecided = column.querySelector(".lesson-verdict:not([data-state=open])");
