@@ -25,6 +25,7 @@ fn the_formula_follows_the_key_that_is_typed() {
         open(&page, &url, "en").await;
         page.wait_for(&with("formula-key", &[("data-slot", "12182")])).await;
         page.click(&id("lesson-field")).await;
+        page.run("document.activeElement.select()", Vec::new()).await;
         page.type_keys("{user1000}.cart").await;
         page.wait_for(&with("formula-key", &[("data-slot", "3443")])).await;
         assert_eq!(svg_text(&page, "formula-hashed").await, "user1000");

@@ -118,7 +118,6 @@ fn fields(cx: ViewContext<'_>, at: usize, button: &ActionButton) -> Html {
                 spellcheck="false"
                 {value}
                 {oninput}
-                onfocus={Callback::from(|e: FocusEvent| platform::select_all(&e))}
                 onkeydown={onkeydown.clone()}
             />
         }
