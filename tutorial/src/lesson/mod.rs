@@ -19,5 +19,6 @@ pub(crate) mod situation;
 mod verdict;
 pub mod worksheet;
 
+pub use plan::FigureKind;
 pub use situation::SituationKind;
 pub use verdict::{TaskState, Verdict, VerdictSentence};

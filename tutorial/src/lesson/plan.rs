@@ -73,6 +73,8 @@ pub struct ScreenPlan {
     pub viewpoint: Option<u16>,
     /// The reader can use the Lab's tools and control time.
     pub is_free_play: bool,
+    /// Those tools are limited to network faults.
+    pub is_network_only: bool,
     /// The world runs while the reader reads. For the start story only.
     pub keeps_running: bool,
 }
@@ -156,16 +158,59 @@ pub enum Layer {
     Formula,
     /// How long each master still waits for this server before it suspects it.
     Countdown(u16),
+    /// The named applications, such as lock holders.
+    Apps,
+    /// A figure beside the stage, and the name of its variant.
+    Figure(FigureKind, String),
+    /// In a `hide` row: whichever figure is shown.
+    AnyFigure,
+}
+
+/// What a figure beside the stage shows.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum FigureKind {
+    /// Pipelines, scans and published messages.
+    Batches,
+    /// Ways to spread keys over servers.
+    Hashing,
+    /// Requests for each server, slot and key.
+    Load,
+    /// Who holds a lock, and when.
+    Locks,
+    /// The values that replicas return.
+    Reads,
+    /// The backlog and the output buffer of a master.
+    Resync,
+}
+
+impl FigureKind {
+    fn parse(name: &str) -> Option<Self> {
+        Some(match name {
+            "batches" => Self::Batches,
+            "hashing" => Self::Hashing,
+            "load" => Self::Load,
+            "locks" => Self::Locks,
+            "reads" => Self::Reads,
+            "resync" => Self::Resync,
+            _ => return None,
+        })
+    }
 }
 
 impl Layer {
-    /// Only one `Key` and one `Room` are shown at a time: a new one replaces the old one.
+    /// Only one `Key`, `Room` and `Figure` are shown at a time: a new one replaces the old one.
     pub(crate) const fn replaces(&self, old: &Self) -> bool {
         matches!((self, old), (Self::Key(_), Self::Key(_)) | (Self::Room(_), Self::Room(_)))
+            || self.is_figure() && old.is_figure()
+    }
+
+    pub(crate) const fn is_figure(&self) -> bool {
+        matches!(self, Self::Figure(..) | Self::AnyFigure)
     }
 
     /// Reads `nodes`, `values:foo`, `key:foo`, `lens:866`, `absent:7003`, `knows:7030`, `believes:7002`,
-    /// `room:7000,7001`, `between:7002,7005`.
+    /// `room:7000,7001`, `between:7002,7005`, `figure:locks/store`.
     #[must_use]
     pub fn parse(text: &str) -> Option<Self> {
         let plain = [
@@ -195,6 +240,8 @@ impl Layer {
             ("shell", Self::Shell),
             ("waits", Self::Waits),
             ("formula", Self::Formula),
+            ("apps", Self::Apps),
+            ("figure", Self::AnyFigure),
         ];
         match text.split_once(':') {
             Some(("values", key)) if !key.is_empty() => Some(Self::Values(key.into())),
@@ -214,6 +261,10 @@ impl Layer {
             Some(("key", key)) if !key.is_empty() => Some(Self::Key(key.into())),
             Some(("seats", count)) => count.parse().ok().map(Self::Seats),
             Some(("lens", slot)) => slot.parse().ok().filter(|slot| *slot < 16_384).map(Self::Lens),
+            Some(("figure", name)) => {
+                let (kind, variant) = name.split_once('/').unwrap_or((name, ""));
+                Some(Self::Figure(FigureKind::parse(kind)?, variant.into()))
+            }
             Some(_) => None,
             None => plain.into_iter().find(|(name, _)| *name == text).map(|(_, layer)| layer),
         }

@@ -15,7 +15,7 @@ application-of = application, slot { $slot }
 your-program = your program
 your-servers = Your servers
 process = process
-process-dead = crashed
+process-dead = (crashed)
 operating-system = operating system
 answer-lines = (several lines)
 slot-map-of-it = its slot map
@@ -103,6 +103,14 @@ app-errors = { $n ->
     [one] 1 error
    *[other] { $n } errors
   }
+app-ticks = one mark = one write
+app-ticks-failed = long = error
+app-ticks-lost = red, split = lost
+figures-show-figure = Diagram
+figures-show-servers = Servers
+named-app-running = application
+named-app-paused = paused
+named-app-stopped = stopped
 app-lost = { $n } lost
 app-slowest = max { $ms } ms
 app-slowest-seconds = max { $seconds } s

@@ -98,6 +98,14 @@ move-granted = 已同意移交
 app-errors = { $n ->
    *[other] 错误 { $n }
   }
+app-ticks = 每条竖线是一次写入
+app-ticks-failed = 长线：报错
+app-ticks-lost = 红色断线：丢失
+figures-show-figure = 图解
+figures-show-servers = 节点
+named-app-running = 应用
+named-app-paused = 已暂停
+named-app-stopped = 已退出
 app-lost = 丢失 { $n }
 app-slowest = 最慢 { $ms } 毫秒
 app-slowest-seconds = 最慢 { $seconds } 秒

@@ -24,7 +24,7 @@ pub mod visible_layers;
 use slotscope_core::{
     id::NodeId,
     node::{Health, MasterLink, PeerView, Snapshot, majority},
-    sim::HostIdx,
+    sim::{HostIdx, apps::AppView},
 };
 use slotscope_tutorial::Layer;
 
@@ -171,6 +171,8 @@ pub struct Scene {
     pub cuts: Vec<(HostIdx, HostIdx)>,
     /// The number, centre and width of each running application.
     pub apps: Vec<(u16, f64, f64)>,
+    /// Each named application, with its centre and width.
+    pub named_apps: Vec<(AppView, f64, f64)>,
     /// The dimensions of the stage, or of the cluster's half in the sentinel layout.
     pub frame: Frame,
     /// How the servers are arranged.
@@ -313,12 +315,14 @@ pub fn build(
         voters_up: voters.iter().filter(|voter| picture.is_up(**voter)).count(),
         sides: sides(picture),
         cuts: picture.cuts.clone(),
-        apps: programs(picture, frame),
+        apps: Vec::new(),
+        named_apps: Vec::new(),
         frame: *frame,
         sentinel_side: None,
         two_machines: None,
         layout: Layout::default(),
     };
+    place_applications(&mut scene, picture, staging);
     if sentinels::has_sentinels(picture) {
         sentinels::arrange(&mut scene, picture, history);
     } else {
@@ -406,14 +410,21 @@ fn health(
     (health, fails)
 }
 
-fn programs(picture: &Picture, frame: &Frame) -> Vec<(u16, f64, f64)> {
-    let running: Vec<u16> =
-        (0..).zip(&picture.ledgers).filter(|(_, app)| !app.over).map(|(n, _)| n).collect();
-    let place = |(at, n): (usize, &u16)| {
-        let (x, width) = layout::app_position(frame, at, running.len());
-        (*n, x, width)
+/// Gives each application a place in the bottom row. A lesson also shows named ones that have stopped.
+fn place_applications(scene: &mut Scene, picture: &Picture, staging: &Staging) {
+    let is_shown = |app: &&AppView| {
+        staging.shows(&Layer::Apps) && (!app.is_stopped || staging.layers.is_some())
     };
-    running.iter().enumerate().map(place).collect()
+    let named: Vec<&AppView> = picture.applications.iter().filter(is_shown).collect();
+    let has_writers = named.is_empty() || staging.shows(&Layer::App);
+    let writers = (0..).zip(&picture.ledgers).filter(|(_, app)| has_writers && !app.over);
+    let writers: Vec<u16> = writers.map(|(n, _)| n).collect();
+    let count = writers.len() + named.len();
+    let mut places = (0..count).map(|at| layout::app_position(&scene.frame, at, count));
+    scene.apps =
+        writers.into_iter().zip(&mut places).map(|(n, (x, width))| (n, x, width)).collect();
+    scene.named_apps =
+        named.into_iter().zip(places).map(|(app, (x, width))| (app.clone(), x, width)).collect();
 }
 
 fn replication(picture: &Picture, view: &Snapshot, master: Option<HostIdx>) -> Option<ReplGlyph> {

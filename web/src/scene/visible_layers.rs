@@ -6,7 +6,7 @@ use slotscope_core::{
     slot::{Slot, key_slot},
     time::Instant,
 };
-use slotscope_tutorial::{Highlight, Layer, ReaderClient};
+use slotscope_tutorial::{Highlight, Layer, ReaderClient, lesson::FigureKind};
 
 use super::{
     Handover,
@@ -50,6 +50,15 @@ impl Staging {
     pub fn key(&self) -> Option<&str> {
         self.layers.iter().flatten().find_map(|layer| match layer {
             Layer::Values(key) => Some(key.as_str()),
+            _ => None,
+        })
+    }
+
+    /// The lesson's figure beside the stage, and its variant.
+    #[must_use]
+    pub fn figure(&self) -> Option<(FigureKind, &str)> {
+        self.layers.iter().flatten().find_map(|layer| match layer {
+            Layer::Figure(kind, variant) => Some((*kind, variant.as_str())),
             _ => None,
         })
     }
@@ -175,6 +184,7 @@ const fn is_lab_layer(layer: &Layer) -> bool {
         | Layer::Owners
         | Layer::Copies
         | Layer::App
+        | Layer::Apps
         | Layer::Lost
         | Layer::Halo
         | Layer::Wait
@@ -201,6 +211,8 @@ const fn is_lab_layer(layer: &Layer) -> bool {
         | Layer::Version
         | Layer::Shell
         | Layer::Waits
+        | Layer::Figure(..)
+        | Layer::AnyFigure
         | Layer::Formula
         | Layer::Countdown(_)
         | Layer::Believes(_)

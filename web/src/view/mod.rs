@@ -12,6 +12,7 @@ mod dispatch;
 mod drills;
 mod embed;
 mod explain;
+mod figures;
 mod files;
 pub mod icon;
 mod keys;

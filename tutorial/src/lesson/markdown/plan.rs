@@ -162,6 +162,9 @@ impl LessonPlan {
                 screen_plan.viewpoint = Some(port.parse().map_err(|_| Cause::InvalidPort)?);
             }
             ["free"] => screen_plan.is_free_play = true,
+            ["free", "network"] => {
+                (screen_plan.is_free_play, screen_plan.is_network_only) = (true, true);
+            }
             ["runs"] => screen_plan.keeps_running = true,
             [key, ..] if parse_segment_row(&mut screen_plan.segment, key, rest)? => {}
             _ => return Err(Cause::InvalidScreenRow),

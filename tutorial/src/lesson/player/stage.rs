@@ -9,6 +9,9 @@ impl Player {
     pub fn layers(&self, stop: &Stop) -> Vec<&Layer> {
         let mut layers: Vec<&Layer> = Vec::new();
         for (index, screen) in self.lesson.screens.iter().enumerate().take(stop.screen + 1) {
+            if screen.plan.show.iter().chain(&screen.plan.hide).any(Layer::is_figure) {
+                layers.retain(|layer| !layer.is_figure());
+            }
             layers.extend(&screen.plan.show);
             layers.retain(|layer| !screen.plan.hide.contains(layer));
             // A second quiz is a new situation, so its layers appear with the question, not with

@@ -13,7 +13,7 @@ use slotscope_tutorial::{Screen, Stop, StopContent, plain_text, texts};
 use yew::prelude::*;
 
 pub(super) use self::narration::explain_last_error;
-use super::{ViewContext, code_page, sorting_quiz, stage, terminal};
+use super::{ViewContext, code_page, figures, sorting_quiz, stage, terminal};
 use crate::{model::LessonState, t};
 
 /// The most bytes of text that fit above the buttons on a projector at the normal font size.
@@ -29,7 +29,7 @@ pub(super) fn lesson_screen(cx: ViewContext<'_>, canvas: &NodeRef) -> Html {
                 if let Some(code) = code {
                     { code_page::samples(code, cx.messages, cx.links) }
                 } else {
-                    { stage::stage(cx, canvas) }
+                    { figures::stage_with_figures(cx, canvas) }
                     { terminal::terminal(cx) }
                 }
             </div>
@@ -74,6 +74,7 @@ fn text_column(cx: ViewContext<'_>) -> Html {
                     { action_area(cx, screen, stop) }
                     if lesson.is_computing { <p class="working">{ t!(cx.messages, "working") }</p> }
                 </div>
+                { for stage::latest_commands(cx) }
             </div>
             { footer::footer(cx, player, stop) }
         </main>

@@ -5,12 +5,16 @@ use slotscope_core::sim::{ClientEvent, What};
 use slotscope_tutorial::{Highlight, Layer, ReaderClient};
 use yew::prelude::*;
 
-use super::{super::app::Event, ViewContext, slot_migration, text::Style};
+use super::{
+    super::app::Event,
+    ViewContext, slot_migration,
+    text::{self, Line, Style},
+};
 use crate::{
     model::{Msg, Route, Tab},
     scene::{
-        FreeSpace, NodeGlyph, Rect, Role, arc, frame::APP_HALF_HEIGHT, layout::on_ruler,
-        reader_client,
+        FreeSpace, NodeGlyph, Rect, Role, arc, frame::APP_HALF_HEIGHT, geometry::Point,
+        layout::on_ruler, reader_client,
     },
     t,
 };
@@ -30,6 +34,7 @@ pub(super) fn clients(cx: ViewContext<'_>, space: &mut FreeSpace) -> Html {
     let (apps, draw): (&[_], DrawApplication) = match cx.page.route {
         Route::Lab { .. } => (&scene.apps, lab_application),
         _ if !staging.shows(&Layer::App) => (&[], application),
+        _ if !scene.named_apps.is_empty() => (&scene.apps, lab_application),
         _ if scene.sentinel_side.is_some() => (&scene.apps, application),
         _ if staging.shows(&Layer::Waits) => (&scene.apps, slot_migration::latency_bars),
         _ if staging.has_room(Highlight::App) => (&only, application),
@@ -50,6 +55,25 @@ pub(super) fn clients(cx: ViewContext<'_>, space: &mut FreeSpace) -> Html {
             { for reader(cx).map(|reader| client(cx, reader)) }
         </>
     }
+}
+
+/// Explains the marks inside a lesson's application, if there is room above or beside it.
+pub(super) fn tick_legend(cx: ViewContext<'_>, space: &mut FreeSpace) -> Option<Html> {
+    let (staging, frame, w) = (&cx.page.staging, &cx.run.scene.frame, cx.messages);
+    let has_ticks = cx.page.route.is_lesson()
+        && staging.shows(&Layer::App)
+        && staging.has_room(Highlight::App)
+        && !staging.shows(&Layer::Waits)
+        && cx.run.scene.named_apps.is_empty()
+        && cx.run.scene.sentinel_side.is_none();
+    let stats = cx.run.picture.ledgers.first().filter(|_| has_ticks)?;
+    let mut lines = vec![Line::plain(t!(w, "app-ticks"))];
+    lines.extend((stats.errors > 0).then(|| Line::plain(t!(w, "app-ticks-failed"))));
+    lines.extend((stats.lost > 0).then(|| Line::new(Style::Alarm, t!(w, "app-ticks-lost"))));
+    let app =
+        Rect::centred((frame.centre.0, frame.app_row.0), (frame.app_row.1, 2.0 * APP_HALF_HEIGHT));
+    let place = space.place(space.around(app, text::size(frame, &lines)))?;
+    Some(text::draw(frame, &lines, place, frame.centre.0))
 }
 
 /// Draws an application, given its number, centre and width.
@@ -99,17 +123,20 @@ pub(super) fn connections(
             ((to_x.clamp(x - reach, x + reach), y), (to_x, to_y))
         })
     });
-    let lines = lines.map(|(from, to)| {
-        let d = arc::detour_from_point(&cx.run.scene, from, to).unwrap_or_else(|| {
-            // In the Lab, every server has a label. Beside their servers, they would run together.
-            if !cx.page.route.shows_all() {
-                space.avoid_line(from, to);
-            }
-            format!("M{:.1} {:.1}L{:.1} {:.1}", from.0, from.1, to.0, to.1)
-        });
-        html! { <path class="wire" {d} /> }
-    });
+    let lines = lines.map(|(from, to)| wire(cx, from, to, space));
     html! { <g class={classes!(cx.page.staging.dim_class(Highlight::App))}>{ for lines }</g> }
+}
+
+/// Draws a line from an application to a server.
+pub(super) fn wire(cx: ViewContext<'_>, from: Point, to: Point, space: &mut FreeSpace) -> Html {
+    let d = arc::detour_from_point(&cx.run.scene, from, to).unwrap_or_else(|| {
+        // In the Lab, every server has a label. Beside their servers, they would run together.
+        if !cx.page.route.shows_all() {
+            space.avoid_line(from, to);
+        }
+        format!("M{:.1} {:.1}L{:.1} {:.1}", from.0, from.1, to.0, to.1)
+    });
+    html! { <path class="wire" {d} /> }
 }
 
 /// Draws an application in the lab: its name, slot map and error count. Its writes appear on the

@@ -7,6 +7,7 @@ mod beliefs;
 mod countdown;
 mod lines;
 mod marks;
+mod named_applications;
 mod node;
 mod node_labels;
 mod partition;
@@ -20,7 +21,7 @@ mod text;
 mod transcript;
 mod two_machines;
 
-use slotscope_core::{config::DisabledGuard, sim::Action};
+use slotscope_core::config::DisabledGuard;
 use slotscope_tutorial::{Highlight, Layer};
 use yew::prelude::*;
 
@@ -38,6 +39,7 @@ use crate::{
 };
 
 pub(super) use node::health_id;
+pub(super) use transcript::latest_commands;
 
 /// Half the size of a marker on a link.
 const MARKER_RADIUS: f64 = 18.0;
@@ -92,6 +94,7 @@ fn drawing(cx: ViewContext<'_>) -> Html {
             { for countdown::countdown(cx) }
             if on(Layer::Bus) && staging.layers.is_some() { <g class="bus">{ for lines::bus_links(cx, &shown, space) }</g> }
             if on(Layer::App) && staging.has_room(Highlight::App) { { applications::connections(cx, &shown, space) } }
+            <g>{ named_applications::draw(cx, space) }</g>
             if on(Layer::Copies) { <g>{ for shown.iter().filter_map(|n| lines::replication_link(cx, n, space)) }</g> }
             if let Some(pair) = &scene.two_machines { { two_machines::machines(cx, pair, space) } }
             <g>{ for cuts }</g>
@@ -106,6 +109,7 @@ fn drawing(cx: ViewContext<'_>) -> Html {
             <g>{ for note(cx, space) }</g>
             <g>{ for transcript::transcript(cx, space) }</g>
             <g>{ for shown.iter().filter_map(|n| node_labels::role_label(cx, n, space)) }</g>
+            <g>{ for applications::tick_legend(cx, space) }</g>
             { super::start::legend(cx) }
         </>
     }
@@ -266,21 +270,6 @@ fn observer_select(cx: ViewContext<'_>) -> Html {
 fn violation_banner(cx: ViewContext<'_>) -> Option<Html> {
     let picture = &cx.run.picture;
     let violation = picture.violations.first().filter(|_| picture.disabled_guard.is_none())?;
-    // Real servers also lose keys when a slot is assigned by hand before its keys have moved.
-    let assigns_slot = |action: &Action| {
-        let Action::Command(_, args) = action else { return false };
-        matches!(&args[..], [_, verb, _, state, ..] if verb.eq_ignore_ascii_case("setslot") && state.eq_ignore_ascii_case("node"))
-    };
-    if cx
-        .run
-        .sim
-        .world()
-        .journal()
-        .iter()
-        .any(|it| it.at <= picture.now && assigns_slot(&it.action))
-    {
-        return None;
-    }
     let text = t!(cx.messages, "violation", what = violation.as_str());
     Some(html! { <p class="banner" data-testid="violation">{ text }</p> })
 }

@@ -223,6 +223,8 @@ fn names(cx: ViewContext<'_>, n: &NodeGlyph, shows_owners: bool) -> Html {
         (Route::Start, _) if !n.up => t!(cx.messages, "start-role-dead"),
         (Route::Start, Role::Replica) => t!(cx.messages, "start-role-replica"),
         (Route::Start, Role::Voter) => t!(cx.messages, "start-role-master"),
+        // A lesson calls its applications A and B, too.
+        (route, _) if route.is_lesson() && cx.page.staging.shows(&Layer::Apps) => String::new(),
         _ if is_lettered => shard_letter(n.shard),
         _ => String::new(),
     };

@@ -15,17 +15,16 @@ use crate::{
 /// The most commands shown.
 const COMMANDS_MAX: usize = 5;
 /// The most characters shown of a reply.
-const REPLY_CHARS_MAX: usize = 60;
+const REPLY_CHARS_MAX: usize = 64;
 
 /// Draws as many of the latest commands as fit: at the bottom, or at the top if the reader's client
 /// is there. That client's own requests are drawn as arrows instead.
 pub(super) fn transcript(cx: ViewContext<'_>, space: &mut FreeSpace) -> Option<Html> {
     let (staging, frame) = (&cx.page.staging, &cx.run.scene.frame);
     let has_client = applications::reader(cx).is_some();
-    let is_bottom_taken = staging.shows(&Layer::App) || staging.shows(&Layer::Shell);
     // On a phone, the terminal is out of sight.
     let sees_terminal = cx.page.shows_terminal() && !cx.page.settings.narrow;
-    if sees_terminal || if has_client { staging.sparse } else { is_bottom_taken } {
+    if sees_terminal || !has_room(cx) {
         return None;
     }
     let is_listed = |one: &&CommandExchange| one.is_admin() || !staging.shows(&Layer::You);
@@ -45,6 +44,38 @@ pub(super) fn transcript(cx: ViewContext<'_>, space: &mut FreeSpace) -> Option<H
         };
         let place = space.place([Rect::new(corner, size)])?;
         Some(html! { <g class="stage-transcript" data-testid="typed">{ text::draw(frame, &lines, place, place.x) }</g> })
+    })
+}
+
+/// Whether the clients leave room for commands on the stage.
+fn has_room(cx: ViewContext<'_>) -> bool {
+    let staging = &cx.page.staging;
+    if applications::reader(cx).is_some() {
+        return !staging.sparse;
+    }
+    ![Layer::App, Layer::Apps, Layer::Shell].iter().any(|layer| staging.shows(layer))
+}
+
+/// Lists the latest commands below a lesson's buttons on a phone, where the terminal is out of sight
+/// and the stage is full.
+pub(in crate::view) fn latest_commands(cx: ViewContext<'_>) -> Option<Html> {
+    let is_covered = cx.page.staging.figure().is_some();
+    if !cx.page.settings.narrow || has_room(cx) && !is_covered {
+        return None;
+    }
+    let has_arrows = applications::reader(cx).is_some() && !is_covered;
+    let all = cx.run.details.exchanges.iter().filter(|one| one.is_admin() || !has_arrows);
+    let item = |one: &CommandExchange| {
+        html! {
+            <li>
+                { format!("{}> {}", cx.run.picture.port(one.host), format_command(cx, one)) }
+                if let Some(reply) = &one.answer { <b>{ " → " }{ truncate_reply(cx, reply, REPLY_CHARS_MAX) }</b> }
+            </li>
+        }
+    };
+    let latest: Vec<Html> = all.rev().take(COMMANDS_MAX).map(item).collect();
+    (!latest.is_empty()).then(|| {
+        html! { <ul class="lesson-commands" data-testid="latest-commands">{ for latest.into_iter().rev() }</ul> }
     })
 }
 
@@ -96,7 +127,6 @@ pub(super) fn format_command(cx: ViewContext<'_>, exchange: &CommandExchange) ->
 /// Truncates a reply, keeping the start because an error's code comes first.
 pub(super) fn truncate_reply(cx: ViewContext<'_>, reply: &str, max_chars: usize) -> String {
     let sparse = cx.page.staging.sparse;
-    let max_chars = if sparse { max_chars.min(46) } else { max_chars };
     if reply.lines().count() > 1 {
         return t!(cx.messages, "answer-lines");
     }
