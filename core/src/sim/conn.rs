@@ -2,7 +2,7 @@
 
 use alloc::{boxed::Box, collections::VecDeque, vec::Vec};
 
-use super::{Flight, HostIdx};
+use super::{Flight, HostIdx, apps::AppId};
 use crate::{
     io::{DownReason, Frame},
     time::Instant,
@@ -17,6 +17,7 @@ pub(super) struct ConnId(pub u64);
 pub(super) enum ConnEndRef {
     Host(HostIdx),
     App(u16),
+    NamedApp(AppId),
     /// An address at which there is no machine.
     Nowhere,
 }

@@ -9,6 +9,7 @@ use alloc::{collections::BTreeMap, vec::Vec};
 
 use super::{
     Flight, FlightKind, HostIdx, NetPlan, What,
+    apps::AppId,
     conn::{Conn, ConnEndRef, ConnId, ConnPurpose, Conns, End, Lane, Packet, Payload},
     digest::Digest,
     host::Deferred,
@@ -31,6 +32,8 @@ pub(super) struct Net {
     pub partition: Vec<Vec<HostIdx>>,
     /// Applications that stay on the same side as a machine in any partition.
     pub colocated_apps: Vec<(u16, HostIdx)>,
+    /// The same for named applications.
+    pub placed_apps: BTreeMap<AppId, HostIdx>,
     latencies: BTreeMap<(HostIdx, HostIdx), u32>,
     /// Packet loss in permille.
     losses: BTreeMap<(HostIdx, HostIdx), u16>,
@@ -51,6 +54,7 @@ impl Net {
             cuts: Vec::new(),
             partition: Vec::new(),
             colocated_apps: Vec::new(),
+            placed_apps: BTreeMap::new(),
             latencies: BTreeMap::new(),
             losses: BTreeMap::new(),
             plan,
@@ -88,6 +92,9 @@ impl Net {
             ConnEndRef::App(app) => {
                 let beside = self.colocated_apps.iter().find(|(one, _)| *one == app);
                 beside.map_or(0, |(_, host)| self.side(ConnEndRef::Host(*host)))
+            }
+            ConnEndRef::NamedApp(app) => {
+                self.placed_apps.get(&app).map_or(0, |host| self.side(ConnEndRef::Host(*host)))
             }
             ConnEndRef::Nowhere => 0,
         }
@@ -209,6 +216,7 @@ impl Turn<'_> {
         to: ConnEndRef,
         purpose: ConnPurpose,
     ) -> ConnId {
+        let to = if self.refuses_link(purpose, [from, to]) { ConnEndRef::Nowhere } else { to };
         let net = &mut self.state.net;
         let end = |owner, label, open| End { owner, label, open };
         let conn = Conn {
@@ -260,6 +268,19 @@ impl Turn<'_> {
 
     /// Sends a payload on a lane. It may be delayed or lost.
     pub(super) fn transmit(
+        &mut self,
+        id: ConnId,
+        lane: u8,
+        payload: Payload,
+        kind: Option<FlightKind>,
+    ) {
+        if let Some(payload) = self.pace_replication(id, lane, payload) {
+            self.transmit_now(id, lane, payload, kind);
+        }
+    }
+
+    /// Like `transmit`, whatever the speed of the link.
+    pub(super) fn transmit_now(
         &mut self,
         id: ConnId,
         lane: u8,
@@ -417,6 +438,7 @@ impl Turn<'_> {
         match conn.ends[0].owner {
             ConnEndRef::Host(host) => self.link_up(host, LinkId(label)),
             ConnEndRef::App(app) => self.on_app_connected(app, id),
+            ConnEndRef::NamedApp(app) => self.on_application_connected(app, id),
             ConnEndRef::Nowhere => {}
         }
     }
@@ -451,6 +473,11 @@ impl Turn<'_> {
                     self.on_app_bytes(app, id, &bytes);
                 }
             }
+            ConnEndRef::NamedApp(app) => {
+                if let Payload::Bytes(bytes) = packet.payload {
+                    self.on_application_bytes(app, id, &bytes);
+                }
+            }
             ConnEndRef::App(_) | ConnEndRef::Nowhere => {}
         }
     }
@@ -472,6 +499,7 @@ impl Turn<'_> {
             ConnEndRef::Host(host) if is_client => self.client_gone(host, ClientId(label)),
             ConnEndRef::Host(host) => self.link_down(host, LinkId(label), why),
             ConnEndRef::App(app) => self.on_app_closed(app, id, why),
+            ConnEndRef::NamedApp(app) => self.on_application_closed(app, id, why),
             ConnEndRef::Nowhere => {}
         }
     }

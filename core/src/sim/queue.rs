@@ -4,7 +4,12 @@ use core::cmp::Reverse;
 
 use alloc::collections::BinaryHeap;
 
-use super::{HostIdx, conn::ConnId, digest::Digest};
+use super::{
+    HostIdx,
+    apps::{AppId, Due},
+    conn::ConnId,
+    digest::Digest,
+};
 use crate::time::Instant;
 
 /// A scheduled event.
@@ -28,6 +33,12 @@ pub(super) enum Event {
     AppTimeout { app: u16, request: u64 },
     /// The cluster manager's wait is over.
     Program { wait_id: u32 },
+    /// A replication link is free for its next packet.
+    Transfer { conn: ConnId },
+    /// A busy server has finished its commands.
+    ServerFree { host: HostIdx },
+    /// Something is due for a named application.
+    Application { app: AppId, generation: u32, due: Due },
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -85,10 +96,20 @@ impl Queue {
                 Event::DataWritten { host, generation } => {
                     (7, u64::from(host.0), u64::from(generation))
                 }
+                Event::Transfer { conn } => (20, conn.0, 0),
                 Event::Job { n } => (8, u64::from(n), 0),
                 Event::AppTick { app } => (5, u64::from(app), 0),
                 Event::AppTimeout { app, request } => (6, u64::from(app), request),
                 Event::Program { wait_id } => (9, u64::from(wait_id), 0),
+                Event::ServerFree { host } => (13, u64::from(host.0), 0),
+                Event::Application { app, generation, due } => {
+                    let process = u64::from(app.0) << 32 | u64::from(generation);
+                    match due {
+                        Due::Timer(tag) => (10, process, tag),
+                        Due::Deadline => (11, process, 0),
+                        Due::Resume => (12, process, 0),
+                    }
+                }
             };
             hash.word(kind);
             hash.word(a);

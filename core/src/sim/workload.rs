@@ -196,10 +196,10 @@ impl Turn<'_> {
         self.record(None, || What::Client { client: app, event: event() });
     }
 
-    fn host_at(&self, addr: Addr) -> Option<HostIdx> {
+    pub(super) fn host_at(&self, addr: Addr) -> Option<HostIdx> {
         match self.listener(addr, false) {
             ConnEndRef::Host(host) => Some(host),
-            ConnEndRef::App(_) | ConnEndRef::Nowhere => None,
+            ConnEndRef::App(_) | ConnEndRef::NamedApp(_) | ConnEndRef::Nowhere => None,
         }
     }
 
