@@ -4,7 +4,7 @@ use clap::{Args, Parser, Subcommand};
 
 use crate::{
     commands::{
-        applications::SeedNode,
+        applications::{CONSISTENCY_EXAMPLES, ConsistencyArgs, SeedNode},
         attach::{self, AttachArgs},
         check::{self, CheckArgs},
         class::{self, ClassArgs},
@@ -101,14 +101,9 @@ pub(crate) enum Command {
         Kill a master meanwhile, or move slots, and see what the application notices."
     )]
     Example(SeedNode),
-    /// Increment counters in the cluster and check that no write gets lost: the tutorials' consistency-test.rb.
-    #[command(after_help = "Examples:\n  slotscope consistency-test\n  \
-        slotscope consistency-test 127.0.0.1 7003\n\n\
-        A line each second: reads and writes so far, with their errors.\n\
-        `114 lost`: the cluster acknowledged 114 writes and then lost them.\n\
-        `3 noack`: it has 3 writes that it did not acknowledge.\n\
-        As client libraries do, it repeats a command for a moment before it counts an error.")]
-    ConsistencyTest(SeedNode),
+    /// Check a cluster for lost writes (the tutorials' consistency-test.rb), two holders of a lock, or stale reads.
+    #[command(after_help = CONSISTENCY_EXAMPLES)]
+    ConsistencyTest(ConsistencyArgs),
     /// Explain the log of a server, line by line, in plain words.
     #[command(after_help = explain::EXAMPLES)]
     Explain(ExplainArgs),

@@ -12,6 +12,7 @@ mod class;
 mod cli;
 mod clients;
 mod commands;
+mod consistency;
 mod custom_host;
 mod databases;
 mod determinism;

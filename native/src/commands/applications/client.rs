@@ -14,7 +14,7 @@ use slotscope_core::{
         router::{HOPS_MAX, SlotMap, redirection},
     },
     endpoint::Addr,
-    slot::key_slot,
+    slot::{Slot, key_slot},
 };
 
 use crate::{
@@ -27,6 +27,9 @@ const TIMEOUT: Duration = Duration::from_millis(500);
 /// Client libraries wait longer, which a clean shutdown needs: the master pauses writes until its
 /// replica acknowledges the last one, and replicas do that once a second.
 const LIBRARY_TIMEOUT: Duration = Duration::from_secs(2);
+
+/// The timeout of WAIT. It must be shorter than the timeout for its reply.
+const WAIT_TIMEOUT_MS: &str = "200";
 
 /// The delay between attempts, as in ioredis.
 const RETRY_DELAY: Duration = Duration::from_millis(100);
@@ -49,6 +52,10 @@ pub(super) enum CommandError {
     UnassignedSlot(u16),
     #[error("the nodes keep redirecting to each other")]
     TooManyRedirects,
+    #[error("the slot map lists no replica of {0}")]
+    NoReplica(Addr),
+    #[error("only {confirmed} of {wanted} replicas of {master} confirmed the write")]
+    Unconfirmed { master: Addr, confirmed: i64, wanted: u32 },
     /// No known node returned a slot map.
     #[error(transparent)]
     NoSlotMap(anyhow::Error),
@@ -70,6 +77,8 @@ impl CommandError {
             | Self::Unreachable { .. }
             | Self::UnassignedSlot(_)
             | Self::TooManyRedirects
+            | Self::NoReplica(_)
+            | Self::Unconfirmed { .. }
             | Self::NoSlotMap(_) => Duration::ZERO,
         }
     }
@@ -81,6 +90,8 @@ pub(super) struct Client {
     /// The seed nodes, and those discovered since.
     known: Vec<Addr>,
     map: SlotMap,
+    /// The replicas of each master, from the same reply as the map.
+    replicas: BTreeMap<Addr, Vec<Addr>>,
     connections: BTreeMap<Addr, Connection>,
     /// The timeout for each reply.
     timeout: Duration,
@@ -93,6 +104,7 @@ impl Client {
         Self {
             known,
             map: SlotMap::new(),
+            replicas: BTreeMap::new(),
             connections: BTreeMap::new(),
             timeout: TIMEOUT,
             gave_up_at: None,
@@ -126,31 +138,71 @@ impl Client {
 
     /// Sends a command once, following redirections. Its first argument must be the key.
     pub(super) fn ask(&mut self, command: &[&str]) -> Result<Value, CommandError> {
-        let result = self.route(command);
-        if result.is_err() {
-            // After any error, the slot map may be stale.
-            self.map = SlotMap::new();
-        }
-        result
+        self.write(command, None)
     }
 
-    fn route(&mut self, command: &[&str]) -> Result<Value, CommandError> {
-        let slot = key_slot(command.get(1).copied().unwrap_or_default().as_bytes());
+    /// Like [`Self::ask`]. Unless the reply is nil, `wait` replicas must then confirm the write.
+    pub(super) fn write(
+        &mut self,
+        command: &[&str],
+        wait: Option<u32>,
+    ) -> Result<Value, CommandError> {
+        // After any error, the slot map may be stale.
+        let (master, reply) = self.route(command).inspect_err(|_| self.forget_slots())?;
+        if let Some(wanted) = wait.filter(|_| reply != Value::Null) {
+            let count =
+                self.request(master, false, &["WAIT", &wanted.to_string(), WAIT_TIMEOUT_MS])?;
+            let confirmed = accepted(count)?.as_int().unwrap_or(0);
+            if confirmed < i64::from(wanted) {
+                return Err(CommandError::Unconfirmed { master, confirmed, wanted });
+            }
+        }
+        Ok(reply)
+    }
+
+    /// The replicas of the key's master: at least one.
+    pub(super) fn replicas_of(&mut self, key: &str) -> Result<Vec<Addr>, CommandError> {
+        let master = self.owner(key_slot(key.as_bytes()))?;
+        let replicas = self.replicas.get(&master).filter(|replicas| !replicas.is_empty());
+        replicas.cloned().ok_or(CommandError::NoReplica(master))
+    }
+
+    /// Reads a key from this replica. A redirection is an error, since it leads to a master.
+    pub(super) fn get_from_replica(
+        &mut self,
+        replica: Addr,
+        key: &str,
+    ) -> Result<Value, CommandError> {
+        let mut reply = self.request(replica, false, &["GET", key])?;
+        if redirection(&reply, replica).is_some() {
+            // A connection needs this only once. Sending it before each read would hide a short lag.
+            accepted(self.request(replica, false, &["READONLY"])?)?;
+            reply = self.request(replica, false, &["GET", key])?;
+        }
+        accepted(reply)
+    }
+
+    /// Makes the next command fetch the slot map again.
+    pub(super) fn forget_slots(&mut self) {
+        self.map = SlotMap::new();
+    }
+
+    fn owner(&mut self, slot: Slot) -> Result<Addr, CommandError> {
         if self.map.ranges().is_empty() {
             self.refresh_slots().map_err(CommandError::NoSlotMap)?;
         }
-        let mut to = self.map.owner(slot).ok_or(CommandError::UnassignedSlot(slot.get()))?;
+        self.map.owner(slot).ok_or(CommandError::UnassignedSlot(slot.get()))
+    }
+
+    /// Returns the node that executed the command, and its reply.
+    fn route(&mut self, command: &[&str]) -> Result<(Addr, Value), CommandError> {
+        let mut to =
+            self.owner(key_slot(command.get(1).copied().unwrap_or_default().as_bytes()))?;
         let mut asking = false;
         for _ in 0..HOPS_MAX {
-            let reply = self.send_to(to, asking, command).map_err(|error| {
-                self.connections.remove(&to);
-                CommandError::Unreachable { to, error }
-            })?;
+            let reply = self.request(to, asking, command)?;
             let Some(redirect) = redirection(&reply, to) else {
-                return match reply.as_error() {
-                    Some(error) => Err(CommandError::Rejected(error.to_owned())),
-                    None => Ok(reply),
-                };
+                return Ok((to, accepted(reply)?));
             };
             if !redirect.asking {
                 self.map.correct(redirect.slot, redirect.to);
@@ -158,6 +210,13 @@ impl Client {
             (to, asking) = (redirect.to, redirect.asking);
         }
         Err(CommandError::TooManyRedirects)
+    }
+
+    fn request(&mut self, to: Addr, asking: bool, command: &[&str]) -> Result<Value, CommandError> {
+        self.send_to(to, asking, command).map_err(|error| {
+            self.connections.remove(&to);
+            CommandError::Unreachable { to, error }
+        })
     }
 
     fn send_to(&mut self, to: Addr, asking: bool, command: &[&str]) -> io::Result<Value> {
@@ -185,6 +244,7 @@ impl Client {
                             owners.filter(|one| !self.known.contains(one)).collect();
                         self.known.extend(new);
                         self.map = map;
+                        self.replicas = replicas_by_master(&reply, at);
                         return Ok(());
                     }
                     Some(_) => format!(
@@ -208,6 +268,28 @@ impl Client {
         // Report the error of the node that the user named.
         bail!(failures.into_iter().next().unwrap_or_else(|| "no node is known".into()))
     }
+}
+
+/// Turns an error reply into an error.
+fn accepted(reply: Value) -> Result<Value, CommandError> {
+    match reply.as_error() {
+        Some(error) => Err(CommandError::Rejected(error.to_owned())),
+        None => Ok(reply),
+    }
+}
+
+/// Parses a `CLUSTER SLOTS` reply, using the IP of `from` where it names none.
+fn replicas_by_master(reply: &Value, from: Addr) -> BTreeMap<Addr, Vec<Addr>> {
+    let address = |node: &Value| {
+        let [host, port, ..] = node.as_array()? else { return None };
+        let ip = host.as_str().and_then(|text| text.parse().ok()).unwrap_or(from.ip);
+        Some(Addr { ip, port: u16::try_from(port.as_int()?).ok()? })
+    };
+    let shard = |range: &Value| {
+        let [_, _, master, replicas @ ..] = range.as_array()? else { return None };
+        Some((address(master)?, replicas.iter().filter_map(address).collect()))
+    };
+    reply.as_array().unwrap_or_default().iter().filter_map(shard).collect()
 }
 
 #[cfg(test)]

@@ -1,9 +1,12 @@
-//! The two applications of the cluster tutorial: one that counts, one that checks what it counted.
+//! Applications for a real cluster: one that counts, and one that checks writes, locks and reads.
 
 mod client;
 mod consistency;
+mod counters;
 mod example;
+mod locks;
 mod options;
+mod replica_reads;
 
 use std::{
     collections::BTreeMap,
@@ -12,10 +15,14 @@ use std::{
 };
 
 pub(crate) use self::{
-    consistency::run as consistency_test, example::run as example, options::SeedNode,
+    consistency::{ConsistencyArgs, EXAMPLES as CONSISTENCY_EXAMPLES, run as consistency_test},
+    example::run as example,
+    options::SeedNode,
 };
 use crate::terminal::print_line;
 
+/// A line of totals each second.
+const REPORT_INTERVAL: Duration = Duration::from_secs(1);
 /// The pause after an error, which gives the cluster time to recover.
 const ERROR_PAUSE: Duration = Duration::from_millis(100);
 /// The same error is printed at most once in this time.
@@ -30,10 +37,15 @@ struct ErrorReporter {
 
 impl ErrorReporter {
     fn report(&mut self, line: String) {
+        self.print(line);
+        thread::sleep(ERROR_PAUSE);
+    }
+
+    /// Prints without a pause.
+    fn print(&mut self, line: String) {
         if self.printed_at.get(&line).is_none_or(|at| at.elapsed() > REPEAT_INTERVAL) {
             print_line(&line);
             self.printed_at.insert(line, Instant::now());
         }
-        thread::sleep(ERROR_PAUSE);
     }
 }
