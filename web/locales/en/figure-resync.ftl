@@ -1,0 +1,44 @@
+# Figures of replication: the backlog, a full sync and the output buffer.
+
+resync-stream = The stream of writes
+resync-copying = Copying the master's data
+resync-buffer = Output buffer on master { $port }
+resync-master = Master { $port }
+resync-replica = Replica { $port }
+resync-dead = not running
+resync-frozen = frozen, { $size } behind
+resync-receiving = receiving the snapshot: { $percent }%
+resync-connected = connected, { $size } behind
+resync-disconnected = disconnected, { $size } behind
+resync-no-copy = not synced yet
+resync-waiting = New writes waiting on { $port }
+resync-written = { $size } written so far
+resync-last-full = Last sync, to { $port }: all data, { $size }
+resync-last-partial = Last sync, to { $port }: only missed writes, { $size }
+resync-attempt = Attempt { $n }
+resync-running = running
+resync-done-full = done (full)
+resync-done-partial = done (partial)
+resync-failed = failed at { $percent }%
+resync-offset = offset { $n }
+resync-older = older writes
+resync-newest = newest write
+resync-applied = applied writes
+resync-backlog = backlog ({ $size })
+resync-missing = missed, in the backlog
+resync-gone = missed, too old
+resync-id = replication ID { $id }…
+resync-old-id = old ID { $id }…
+resync-new-id = new ID { $id }…
+resync-hard = hard limit: { $size }
+resync-soft = soft limit: { $size } for { $seconds } s
+resync-buffer-fill = Output buffer: { $size }
+resync-ago = { $seconds } s ago
+resync-now = waiting now: { $size }
+resync-sizes = Size = write rate × time
+resync-rate = Peak write rate
+resync-break-time = Longest break
+resync-sync-time = Time for a full sync
+resync-backlog-needs = Backlog, at least
+resync-buffer-needs = Output buffer, at least
+resync-seconds = s

@@ -1,0 +1,44 @@
+# Figures of replication: the backlog, a full sync and the output buffer.
+
+resync-stream = 复制流
+resync-copying = 复制主节点的数据
+resync-buffer = 主节点 { $port } 上的输出缓冲区
+resync-master = 主节点 { $port }
+resync-replica = 从节点 { $port }
+resync-dead = 已宕机
+resync-frozen = 已挂起，落后 { $size }
+resync-receiving = 正在接收快照：{ $percent }%
+resync-connected = 已连接，落后 { $size }
+resync-disconnected = 已断开，落后 { $size }
+resync-no-copy = 尚未同步
+resync-waiting = 在 { $port } 上排队的新写入
+resync-written = 累计写入 { $size }
+resync-last-full = 最近一次同步给 { $port }：全部数据，{ $size }
+resync-last-partial = 最近一次同步给 { $port }：只补缺少的写入，{ $size }
+resync-attempt = 第 { $n } 次同步
+resync-running = 进行中
+resync-done-full = 全量，已完成
+resync-done-partial = 增量，已完成
+resync-failed = { $percent }% 时失败
+resync-offset = 偏移量 { $n }
+resync-older = 较早的写入
+resync-newest = 最新的写入
+resync-applied = 已执行的写入
+resync-backlog = 复制积压缓冲区（{ $size }）
+resync-missing = 缺少，仍在缓冲区内
+resync-gone = 缺少，已被覆盖
+resync-id = 复制 ID { $id }…
+resync-old-id = 旧 ID { $id }…
+resync-new-id = 新 ID { $id }…
+resync-hard = 硬限制：{ $size }
+resync-soft = 软限制：{ $size }，持续 { $seconds } 秒
+resync-buffer-fill = 输出缓冲区：{ $size }
+resync-ago = { $seconds } 秒前
+resync-now = 当前排队：{ $size }
+resync-sizes = 大小 = 写入速率 × 时间
+resync-rate = 峰值写入速率
+resync-break-time = 最长断线时间
+resync-sync-time = 全量同步耗时
+resync-backlog-needs = 复制积压缓冲区至少
+resync-buffer-needs = 输出缓冲区至少
+resync-seconds = 秒

@@ -1,0 +1,85 @@
+//! Sliders that multiply a write rate by a time, for the sizes of the backlog and the output buffer.
+
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+use crate::{t, view::ViewContext};
+
+/// In megabytes per second.
+const RATE_MAX: u32 = 20;
+const SECONDS_MAX: u32 = 120;
+
+#[derive(PartialEq, Properties)]
+struct Labels {
+    rate: AttrValue,
+    break_time: AttrValue,
+    sync_time: AttrValue,
+    backlog: AttrValue,
+    buffer: AttrValue,
+    seconds: AttrValue,
+}
+
+pub(super) fn calculator(cx: ViewContext<'_>) -> Html {
+    let w = cx.messages;
+    html! {
+        <>
+            <h3>{ t!(w, "resync-sizes") }</h3>
+            <Calculator
+                rate={t!(w, "resync-rate")}
+                break_time={t!(w, "resync-break-time")}
+                sync_time={t!(w, "resync-sync-time")}
+                backlog={t!(w, "resync-backlog-needs")}
+                buffer={t!(w, "resync-buffer-needs")}
+                seconds={t!(w, "resync-seconds")}
+            />
+        </>
+    }
+}
+
+#[function_component]
+fn Calculator(labels: &Labels) -> Html {
+    let rate = use_state(|| 10_u32);
+    let break_s = use_state(|| 30_u32);
+    let sync_s = use_state(|| 80_u32);
+    // A rectangle as high as the rate and as wide as the time.
+    let product = |label: &AttrValue, class: &'static str, seconds: u32| {
+        let style = format!(
+            "height:{}%;width:{}%",
+            *rate * 100 / RATE_MAX,
+            (seconds * 100).div_ceil(SECONDS_MAX)
+        );
+        html! {
+            <div>
+                <div class="resync-area"><i {class} {style} /></div>
+                { label }<output>{ format!("{} × {seconds} = {} MB", *rate, *rate * seconds) }</output>
+            </div>
+        }
+    };
+    html! {
+        <>
+            { slider(&labels.rate, &rate, RATE_MAX, &format!("MB/{}", labels.seconds)) }
+            { slider(&labels.break_time, &break_s, SECONDS_MAX, &labels.seconds) }
+            { slider(&labels.sync_time, &sync_s, SECONDS_MAX, &labels.seconds) }
+            <div class="resync-products">
+                { product(&labels.backlog, "resync-backlog", *break_s) }
+                { product(&labels.buffer, "resync-waiting", *sync_s) }
+            </div>
+        </>
+    }
+}
+
+fn slider(label: &str, state: &UseStateHandle<u32>, max: u32, unit: &str) -> Html {
+    let (value, setter) = (**state, state.setter());
+    let oninput = move |event: InputEvent| {
+        if let Ok(value) = event.target_unchecked_into::<HtmlInputElement>().value().parse() {
+            setter.set(value);
+        }
+    };
+    html! {
+        <label class="resync-slider">
+            { label }
+            <input type="range" min="1" max={max.to_string()} value={value.to_string()} {oninput} />
+            <b>{ format!("{value} {unit}") }</b>
+        </label>
+    }
+}
