@@ -75,7 +75,8 @@ pub(super) enum ParseError {
         "expected a row of a world (seed, config, latency, jitter, cluster, node, client) or one of: \
          level n | minutes n | after lessons | explained in lesson | ports stay | machine name ports | at time action | open time | \
          job name every time from time action | cron name words | away port until time | sync takes time | look at ports | settles time | \
-         quiet time | allow n errors | allow n lost | needs … | judge name: predicate | again time action | again none | twist name"
+         quiet time | allow n errors | allow n lost | needs … | judge name: predicate | again time action | again none | twist name | \
+         causes by seed | release name action"
     )]
     UnknownRow,
     #[error(

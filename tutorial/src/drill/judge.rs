@@ -80,7 +80,7 @@ pub struct Findings {
     pub servers: Vec<Server>,
     /// The jobs that were stopped.
     pub stopped_jobs: Vec<String>,
-    /// The names of the drill's own checks that do not hold.
+    /// The drill's own checks that do not hold, in the story's words.
     pub unmet: Vec<String>,
     /// `None` if the drill has no second fault, or the first one is not over.
     pub second_fault: Option<SecondFault>,
@@ -118,7 +118,7 @@ pub enum Flaw {
     Differs(u16, String),
     /// These servers will forget this directive at their next start.
     NotPersisted(Vec<u16>, String),
-    /// The drill's check with this name failed.
+    /// The drill's check with this wording failed.
     Unmet(String),
     /// Writes still fail this many seconds after the second fault.
     SecondFaultOutage(u64),

@@ -44,7 +44,7 @@ pub(super) fn close_alert(drill_world: &mut DrillWorld, has_looked: bool) -> Out
     let unmet = drill.script.rules.checks.iter().filter(|(_, check)| !check.holds_in(&facts));
     let findings = Findings {
         stopped_jobs: drill_world.stopped.clone(),
-        unmet: unmet.map(|(name, _)| name.clone()).collect(),
+        unmet: unmet.map(|(name, _)| drill.story.describe_check(name)).collect(),
         has_looked,
         ..findings
     };

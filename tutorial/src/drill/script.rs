@@ -1,9 +1,11 @@
 //! Parses a drill's `plan.txt`: the cluster, the faults and the judge's rules.
 //! `docs/writing-drills.md` lists the rows.
 
+use std::collections::BTreeMap;
+
 use slotscope_core::{
     config,
-    sim::{Action, HostIdx, Plan},
+    sim::{Action, HostIdx, Operation, Plan},
     slot::Slot,
     time::Instant,
 };
@@ -39,6 +41,8 @@ pub struct Script {
     pub twists: Vec<String>,
     /// Whether a seed shuffles the ports.
     pub shuffles_ports: bool,
+    /// Whether a seed also picks the cause.
+    pub seed_picks_cause: bool,
     /// The simulated cluster.
     pub plan: Plan,
     /// All scripted actions, before and after the alert, sorted by time.
@@ -51,6 +55,8 @@ pub struct Script {
     pub machines: Vec<Machine>,
     /// The scheduled jobs, which repeat until the user stops them.
     pub jobs: Vec<Job>,
+    /// What `deploy NAME` does, for each prepared release of the application.
+    pub releases: BTreeMap<String, Vec<Operation>>,
     /// Ports whose machine is unreachable, each with the time at which it comes back.
     pub unreachable: Vec<(u16, Instant)>,
     /// How long the full sync of a replica takes after the user has started it; 0 adds no delay.
@@ -66,8 +72,8 @@ pub struct Script {
 pub struct Fault {
     /// The time of the action.
     pub at: Instant,
-    /// The action.
-    pub action: Action,
+    /// What happens.
+    pub operation: Operation,
     /// The job that the action belongs to, if any.
     pub job: Option<String>,
 }
@@ -145,12 +151,14 @@ impl Script {
             explained_in: None,
             twists: Vec::new(),
             shuffles_ports: true,
+            seed_picks_cause: false,
             plan,
             faults: Vec::new(),
             alert_at: Instant::ZERO,
             names: Vec::new(),
             machines: Vec::new(),
             jobs: Vec::new(),
+            releases: BTreeMap::new(),
             unreachable: Vec::new(),
             sync_ms: 0,
             culprits: Vec::new(),
@@ -237,6 +245,7 @@ impl Script {
             ["after", ref ids @ ..] => self.lessons = ids.iter().map(|id| (*id).into()).collect(),
             ["explained", "in", id] => self.explained_in = Some(id.into()),
             ["ports", "stay"] => self.shuffles_ports = false,
+            ["causes", "by", "seed"] => self.seed_picks_cause = true,
             ["machine", name, ref ports @ ..] if !ports.is_empty() => {
                 let mut ports = self.parse_ports(ports)?;
                 ports.sort_unstable();
@@ -252,6 +261,10 @@ impl Script {
                 for at in (parse_duration_ms(from)?..END_MS).step_by(every) {
                     self.add_fault(Instant::from_millis(at), action, Some(name))?;
                 }
+            }
+            ["release", name, ref line @ ..] => {
+                let operations = self.parse_operations(line)?;
+                self.releases.entry(name.into()).or_default().extend(operations);
             }
             ["cron", name, ref description @ ..] => {
                 self.jobs.push(Job { name: name.into(), description: description.join(" ") });
@@ -336,15 +349,22 @@ impl Script {
         action: &[&str],
         job: Option<&str>,
     ) -> Result<(), ParseError> {
-        for action in self.parse_actions(action)? {
-            self.faults.push(Fault { at, action, job: job.map(Into::into) });
+        for operation in self.parse_operations(action)? {
+            self.faults.push(Fault { at, operation, job: job.map(Into::into) });
         }
         Ok(())
     }
 
     fn parse_actions(&self, words: &[&str]) -> Result<Vec<Action>, ParseError> {
+        let to_action =
+            |it: &Operation| it.as_action().cloned().ok_or(ParseError::LessonOnlyAction);
+        self.parse_operations(words)?.iter().map(to_action).collect()
+    }
+
+    fn parse_operations(&self, words: &[&str]) -> Result<Vec<Operation>, ParseError> {
         match action::parse(&words.join(" "), &self.plan, &Inputs::new())? {
-            LessonAction::World(actions) => Ok(actions),
+            LessonAction::World(actions) => Ok(actions.into_iter().map(Into::into).collect()),
+            LessonAction::Operations(operations) => Ok(operations),
             LessonAction::Move(..)
             | LessonAction::Say { .. }
             | LessonAction::Wait(_)

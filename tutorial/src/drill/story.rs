@@ -28,6 +28,8 @@ pub struct Story {
     pub repair: Vec<String>,
     /// The description of the second fault.
     pub second_fault: Option<String>,
+    /// The wording of the plan's `judge` rows, each as `NAME: condition`.
+    pub checks: Vec<String>,
     /// The speaker's notes for a class.
     pub notes: Vec<String>,
     /// The repair procedures that these texts name, each once.
@@ -51,8 +53,8 @@ impl Procedure {
     }
 }
 
-pub(super) const SECTIONS: [&str; 7] =
-    ["page", "hints", "away", "cause", "repair", "again", "notes"];
+pub(super) const SECTIONS: [&str; 8] =
+    ["page", "hints", "away", "cause", "repair", "again", "checks", "notes"];
 
 impl Story {
     /// Replaces each `[repair:ID]` with the title of that procedure, and lists the procedures.
@@ -80,6 +82,12 @@ impl Story {
             }
         }
         self
+    }
+
+    /// The wording of the check with this name, or else the name.
+    pub(super) fn describe_check(&self, name: &str) -> String {
+        let wording = self.checks.iter().find_map(|row| row.strip_prefix(name)?.strip_prefix(": "));
+        wording.unwrap_or(name).into()
     }
 
     /// The procedures that `text` mentions.
@@ -138,6 +146,7 @@ impl Story {
             cause: section("cause"),
             repair: section("repair"),
             second_fault: section("again").pop(),
+            checks: section("checks"),
             notes: section("notes"),
             procedures: Vec::new(),
         })

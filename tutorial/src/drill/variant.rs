@@ -5,7 +5,7 @@
 
 use slotscope_core::rng::{Rng, Seed};
 
-use super::Script;
+use super::{Folder, Script};
 
 /// The ports that drills are written for; numbers outside of them are left alone.
 const SOURCE_PORTS: std::ops::Range<u16> = 7000..8000;
@@ -28,6 +28,18 @@ pub(super) struct PortMap {
 }
 
 impl Variant {
+    /// The variant for a seed. In a drill with `causes by seed`, successive seeds take turns among
+    /// all causes. Other drills keep their first cause.
+    #[must_use]
+    pub fn for_seed(folder: &Folder, seed: u32) -> Self {
+        let script = folder.file("plan.txt").and_then(|plan| Script::parse(plan, None).ok());
+        let twist = script.filter(|script| script.seed_picks_cause).and_then(|script| {
+            let cause = seed as usize % (script.twists.len() + 1);
+            script.twists.into_iter().nth(cause.checked_sub(1)?)
+        });
+        Self { twist, seed, first_port: None }
+    }
+
     pub(super) fn ports(&self, script: &Script) -> PortMap {
         let written: Vec<u16> = script.plan.nodes.iter().map(|node| node.port).collect();
         let mut unused = written.clone();

@@ -135,14 +135,14 @@ fn list(messages: Messages) -> Result<()> {
 fn select_drill(args: &DrillArgs, name: &str, messages: Messages) -> Result<(Folder, Variant)> {
     let today = jiff::Zoned::now();
     let month = || monthly_drill(today.year().unsigned_abs(), today.month().unsigned_abs());
-    let built_in = if name == "month" {
-        month()
-    } else {
-        Folder::find(name).map(|folder| (folder, Variant::default()))
+    let with_variant = |folder| {
+        let variant = Variant::for_seed(&folder, args.seed.unwrap_or(0));
+        (folder, variant)
     };
+    let built_in = if name == "month" { month() } else { Folder::find(name).map(with_variant) };
     let (folder, mut variant) = match built_in {
         Some(built_in) => built_in,
-        None if Path::new(name).is_dir() => (read_folder(Path::new(name))?, Variant::default()),
+        None if Path::new(name).is_dir() => with_variant(read_folder(Path::new(name))?),
         None => bail!(messages.format("no-such-name", &[("name", &name)])),
     };
     if let Some(twist) = &args.twist {

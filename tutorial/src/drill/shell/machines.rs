@@ -22,7 +22,10 @@ impl Interpreter<'_> {
                     args.iter().filter(|word| !word.starts_with('-')).map(|word| self.port(word));
                 self.log(&ports.collect::<Result<Vec<_>, _>>()?)
             }
-            ("app", _) => self.app(),
+            ("app", _) => self.app() + &self.reads().unwrap_or_default(),
+            ("deploy", _) if !self.drill_world.drill.script.releases.is_empty() => {
+                self.deploy(args)?
+            }
             ("map", _) => self.drill_world.drill.format_map(),
             ("date", _) => format_clock(self.drill_world.now()),
             ("ping", [from, to]) => self.ping(self.port(from)?, self.port(to)?),
@@ -151,6 +154,19 @@ impl Interpreter<'_> {
             monitoring.errors(since).map(|(_, error)| error),
             monitoring.impact(since),
         )
+    }
+
+    /// A further line of `app`, with the longest recent wait for each server that gets reads.
+    fn reads(&self) -> Option<String> {
+        let world = &self.drill_world.world;
+        let load = world.load()?;
+        let servers = (0..).map(HostIdx).zip(world.ports());
+        let mut waits: Vec<String> = servers
+            .filter(|(host, _)| load.waits.iter().any(|sample| sample.server == *host))
+            .map(|(host, port)| format!("\n  {port}: {} ms", load.recent_wait_ms(host)))
+            .collect();
+        waits.sort();
+        Some(format!("\n{}{}", self.messages.text("app-read-waits"), waits.concat()))
     }
 
     /// Pings between the machines of two servers, whether or not the servers are running.

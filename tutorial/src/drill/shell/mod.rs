@@ -4,9 +4,11 @@
 //! monitoring), `files`, `filters` and `builtins`. A line that does not reach the cluster takes no
 //! cluster time.
 
+mod applications;
 mod bare;
 mod builtins;
 mod cli;
+mod deploy;
 mod error;
 mod files;
 mod filters;
@@ -380,7 +382,7 @@ impl Interpreter<'_> {
             Place::Drill if self.connection().is_none() => &["help"],
             Place::Drill => &["help-prompt", "help"],
             Place::Lesson => &["help-prompt", "practice-help", "practice-clock"],
-            Place::Lab => &["help-prompt", "practice-help"],
+            Place::Lab => &["help-prompt", "practice-help", "apps-hint"],
         };
         let port = self.drill_world.drill.script.ports()[0];
         ids.iter().map(|id| self.messages.count(id, port) + "\n").collect()
@@ -394,6 +396,9 @@ impl Interpreter<'_> {
         if let (Some((name, value)), []) = (assignment(name), rest) {
             self.shell.variables.insert(name.into(), value.into());
             return Ok(String::new());
+        }
+        if let Some(result) = self.application_command(name, rest) {
+            return result;
         }
         if self.is_for_server(args, pipes.input) {
             return self.send_bare(args, pipes);

@@ -5,7 +5,7 @@ use slotscope_core::server::command;
 use super::{builtins, filters};
 
 const TOOLS: &str = "redis-cli valkey-cli redis-server help clear connect log app map ping jobs \
-                     start stop restart kill sleep ls du df rm";
+                     start stop restart kill sleep ls du df rm deploy";
 
 /// The programs of the shell.
 pub fn programs() -> impl Iterator<Item = &'static str> {

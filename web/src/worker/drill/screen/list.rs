@@ -76,10 +76,11 @@ impl ListedDrill {
     fn load(folder: Folder, progress: SavedProgress<'_>, lang: Lang) -> Option<Self> {
         let summary = DrillSummary::load(&folder, lang)?;
         let (best, times_played) = progress.best(&summary.number).unzip();
-        // Each further attempt has its servers on other ports.
+        // Each further attempt has its servers on other ports, and may have another cause.
         let fragment = match times_played {
             Some(seed) => {
-                new_run_fragment(Source::Folder(folder.id), Variant { seed, ..Variant::default() })
+                let variant = Variant::for_seed(&folder, seed);
+                new_run_fragment(Source::Folder(folder.id), variant)
             }
             None => format!("#/drills/{}", summary.number),
         };
