@@ -31,6 +31,7 @@ fn translations_have_the_same_structure_and_commands() {
                 (en.context, zh.context),
                 (en.hints, zh.hints),
                 (en.repair, zh.repair),
+                (en.checks, zh.checks),
                 (en.notes, zh.notes),
             ] {
                 assert_eq!((en.len(), code(&en)), (zh.len(), code(&zh)), "{name}");
@@ -87,6 +88,23 @@ fn files_from_windows_are_the_same_drill() {
         (clean.story, clean.solution, clean.script.faults),
         (saved.story, saved.solution, saved.script.faults)
     );
+}
+
+#[test]
+fn a_seed_picks_the_cause_only_if_the_plan_says_so() {
+    let causes = |name| {
+        let folder = Folder::find(name).unwrap();
+        [0, 1, 2, 3].map(|seed| Variant::for_seed(&folder, seed).twist.unwrap_or_default())
+    };
+    assert_eq!(causes("13"), ["", "backlog", "timeout", ""]);
+    assert_eq!(causes("08"), [""; 4]);
+}
+
+#[test]
+fn a_failed_check_is_reported_in_the_words_of_the_story() {
+    let debrief = Debrief::new(begin(&Folder::find("13").unwrap(), &Variant::default()));
+    let flaw = Flaw::Unmet("full syncs must stop repeating".into());
+    assert!(debrief.outcome.judgement.flaws.contains(&flaw));
 }
 
 #[test]
