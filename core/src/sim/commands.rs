@@ -21,7 +21,9 @@ use crate::{
 impl Turn<'_> {
     /// Handles bytes on the data port. Complete requests run as one batch, as in the native server.
     pub(super) fn on_client_bytes(&mut self, idx: HostIdx, id: ClientId, bytes: &[u8]) {
-        let at = self.state.now;
+        let (at, cost) = (self.state.now, self.state.load.cost);
+        let conn = self.host(idx).clients.get(&id).and_then(|client| client.conn);
+        let is_busy = conn.is_some_and(|conn| self.is_busy_for(idx, conn));
         let host = &mut self.state.hosts[usize::from(idx.0)];
         let now = host.clock(at);
         let Some(node) = &mut host.node else { return };
@@ -30,7 +32,11 @@ impl Turn<'_> {
         if client.is_blocked || client.is_held {
             return;
         }
+        if is_busy {
+            return host.busy.delay_requests(id);
+        }
         let mut reply = ReplyBuf::new();
+        let mut busy_us = 0;
         // A sentinel blocks while it writes its file, so all its replies follow that write in
         // order, and no client needs to be held back.
         let is_sentinel = host.runs.is_sentinel();
@@ -51,7 +57,9 @@ impl Turn<'_> {
             if args.is_empty() {
                 continue;
             }
-            match node.execute(now, id, &args, &mut reply, self.out) {
+            let (outcome, us) = cost.execute(node, now, id, &args, &mut reply, self.out);
+            busy_us += us;
+            match outcome {
                 Outcome::Done | Outcome::Silent => {}
                 Outcome::AfterPersist if is_sentinel => {}
                 // Stop here, or the output of later requests would overtake this reply.
@@ -76,8 +84,9 @@ impl Turn<'_> {
         self.state.trace.word(at.as_micros() << 8 | u64::from(idx.0) & 255);
         let wait = host.queue.judge(at, self.out, after_persist);
         let replies = Replies { client: id, bytes: reply.take(), closes };
+        client.is_held = wait.is_some() && !is_sentinel;
+        self.add_busy_time(idx, busy_us);
         if let Some(wait) = wait {
-            client.is_held = !is_sentinel;
             return self.flush_effects_with(idx, Some((wait, replies)));
         }
         if !replies.bytes.is_empty() {
@@ -139,12 +148,14 @@ impl Turn<'_> {
         let node_id = node.id();
         let args: Vec<&[u8]> = command.iter().map(String::as_bytes).collect();
         let mut reply = ReplyBuf::new();
-        let outcome = node.execute(now, id, &args, &mut reply, self.out);
+        let (outcome, us) =
+            self.state.load.cost.execute(node, now, id, &args, &mut reply, self.out);
         node.settle(now, self.out);
         let renamed = node.id() != node_id;
         let node_id = node.id();
         self.state.hosts_by_id.insert(node_id, idx);
         self.state.trace.bytes(reply.as_bytes());
+        self.add_busy_time(idx, us);
         if renamed {
             self.state.checks.after_command(idx, true);
             self.state.checks.before_command(idx, command, at);

@@ -10,6 +10,7 @@ use alloc::{collections::BTreeMap, string::String, vec::Vec};
 
 use super::{
     Flight, FlightKind, HostIdx, NodePlan, Runs, What,
+    command_cost::{Busy, Output},
     conn::{ConnEndRef, ConnId, ConnPurpose, Payload},
     digest::Digest,
     disk::Disk,
@@ -42,6 +43,7 @@ pub(super) enum Deferred {
     Arrive { conn: ConnId, lane: u8, packet: u64 },
     ImageWritten,
     DataWritten,
+    ServerFree,
 }
 
 /// The replies to a batch of requests.
@@ -56,7 +58,7 @@ pub(super) struct Replies {
 #[derive(Clone, Debug)]
 pub(super) struct Client {
     /// `None` for a local client of the operator.
-    conn: Option<ConnId>,
+    pub conn: Option<ConnId>,
     pub parser: Parser,
     pub unread: Vec<u8>,
     /// The last request is blocked or postponed, so later ones must wait.
@@ -96,6 +98,7 @@ pub(super) struct Host {
     pub postponed_command: Vec<String>,
     /// Effects and replies that wait for the disk.
     pub queue: Queue<Replies>,
+    pub busy: Busy,
     /// When the next wake event is due.
     wake_at: Instant,
 }
@@ -121,6 +124,7 @@ impl Host {
             operator_client: None,
             postponed_command: Vec::new(),
             queue: Queue::default(),
+            busy: Busy::default(),
             wake_at: Instant::NEVER,
         }
     }
@@ -183,10 +187,11 @@ impl Turn<'_> {
         let held = core::mem::take(&mut host.inbox);
         let links = core::mem::take(&mut host.links);
         let clients = core::mem::take(&mut host.clients);
+        let closing = core::mem::take(&mut host.busy).into_closing();
         for (link, conn) in links {
             self.close(conn, u8::from(link.is_accepted()), DownReason::Reset);
         }
-        for conn in clients.into_values().filter_map(|client| client.conn) {
+        for conn in clients.into_values().filter_map(|client| client.conn).chain(closing) {
             self.close(conn, 1, DownReason::Reset);
         }
         for item in held {
@@ -211,6 +216,9 @@ impl Turn<'_> {
                 }
                 Deferred::ImageWritten => self.finish_image_write(idx),
                 Deferred::DataWritten => self.finish_write(idx),
+                Deferred::ServerFree => {
+                    self.on_server_free(idx);
+                }
             }
         }
         self.schedule(idx, self.state.now);
@@ -443,7 +451,9 @@ impl Turn<'_> {
             }
             Effect::Snapshot { client, head, dataset, framing } => {
                 self.reply(idx, client, dataset.framed(head, &framing));
-                self.input(idx, Input::SnapshotSent { client });
+                if !self.is_sending_snapshot(idx, client) {
+                    self.input(idx, Input::SnapshotSent { client });
+                }
             }
             Effect::Resume { client } => self.resume_client(idx, client),
             Effect::Push { client, bytes } => self.reply(idx, client, bytes.to_vec()),
@@ -469,6 +479,7 @@ impl Turn<'_> {
         let Some(conn) = self.host(idx).links.get(&link).copied() else { return };
         let lane = u8::from(link.is_accepted());
         let kind = bus::kind_of(&frame);
+        self.state.subscriber.count_frame(kind, frame.len());
         if kind == Some(Kind::AuthRequest) {
             self.check_vote_request(idx, &frame);
         }
@@ -495,6 +506,9 @@ impl Turn<'_> {
         }
         let Some(conn) = self.host(idx).clients.get(&client).and_then(|c| c.conn) else { return };
         self.on_app_reply_sent(idx, conn);
+        if self.is_busy_for(idx, conn) {
+            return self.host(idx).busy.delay_output(conn, Output::Bytes(bytes));
+        }
         if self.host(idx).runs.is_sentinel() && self.is_sentinel_conn(conn) {
             self.check_sentinel_replies(idx, &bytes);
         }
@@ -524,6 +538,9 @@ impl Turn<'_> {
             host.operator_client = None;
         }
         if let Some(conn) = host.clients.remove(&client).and_then(|c| c.conn) {
+            if self.is_busy_for(idx, conn) {
+                return self.host(idx).busy.delay_output(conn, Output::Close);
+            }
             self.close(conn, 1, DownReason::Closed);
         }
     }
