@@ -1,0 +1,33 @@
+# The figures of the uneven load.
+
+load-title = Where the reads of the last second went
+load-slots = slots, in their master's colour
+load-peak = slot { $slot }: { $percent }%
+load-master = master
+load-replica = replica
+load-dead = dead
+load-frozen = frozen
+load-limit = The red line marks { $percent }% of all reads.
+load-no-reads = No reads have been counted for a full second.
+load-busiest-only = Only the { $count } busiest servers are shown.
+load-longest-wait = Longest wait: { $ms } ms, on { $port }
+load-errors = Failed requests: { $count }
+load-top-title = Reads in the last second: { $count }
+load-top-servers = Busiest servers
+load-top-slots = Busiest slots
+load-top-keys = Busiest keys
+load-top-note = Bold numbers count reads. Each slot and key has its master's colour.
+load-copies-title = The copies of { $key }
+load-cache-title = { $key } in the application and on its master
+load-cache = Local cache
+load-cache-empty = empty
+load-cache-expires = expires in { $seconds } s
+load-share = { $percent }% of all reads
+load-values-read = What the application read in the last second
+load-value = value { $value }
+load-reads = { $count } ×
+load-waits-title = How long reads waited for their reply
+load-waits-note = Taller columns are longer waits. The number on the right is the longest wait on that server.
+load-ms = { $ms } ms
+load-ago = sent { $seconds } s ago
+load-now = now

@@ -1,0 +1,33 @@
+# The figures of the uneven load.
+
+load-title = 最近一秒的读请求去了哪里
+load-slots = 槽（颜色表示所属主节点）
+load-peak = 槽 { $slot }：{ $percent }%
+load-master = 主节点
+load-replica = 从节点
+load-dead = 宕机
+load-frozen = 挂起
+load-limit = 红线表示全部读请求的 { $percent }%。
+load-no-reads = 还没有统计到完整一秒的读请求。
+load-busiest-only = 只显示最忙的 { $count } 个节点。
+load-longest-wait = 最长等待：{ $ms } 毫秒，在 { $port } 上
+load-errors = 失败的请求：{ $count } 次
+load-top-title = 最近一秒的读请求：{ $count } 次
+load-top-servers = 最忙的节点
+load-top-slots = 最忙的槽
+load-top-keys = 最忙的键
+load-top-note = 粗体数字是读取次数。槽和键的颜色表示所属主节点。
+load-copies-title = { $key } 的各个数据副本
+load-cache-title = 应用里和主节点上的 { $key }
+load-cache = 本地缓存
+load-cache-empty = 空
+load-cache-expires = { $seconds } 秒后过期
+load-share = 承担 { $percent }% 的读请求
+load-values-read = 应用最近一秒读到的值
+load-value = 值为 { $value }
+load-reads = { $count } 次
+load-waits-title = 读请求等了多久才收到响应
+load-waits-note = 柱子越高，等得越久。右边是最长的一次。
+load-ms = { $ms } 毫秒
+load-ago = { $seconds } 秒前发出
+load-now = 现在
