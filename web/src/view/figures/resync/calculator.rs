@@ -1,9 +1,8 @@
 //! Sliders that multiply a write rate by a time, for the sizes of the backlog and the output buffer.
 
-use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use crate::{t, view::ViewContext};
+use crate::{platform, t, view::ViewContext};
 
 /// In megabytes per second.
 const RATE_MAX: u32 = 20;
@@ -71,7 +70,7 @@ fn Calculator(labels: &Labels) -> Html {
 fn slider(label: &str, state: &UseStateHandle<u32>, max: u32, unit: &str) -> Html {
     let (value, setter) = (**state, state.setter());
     let oninput = move |event: InputEvent| {
-        if let Ok(value) = event.target_unchecked_into::<HtmlInputElement>().value().parse() {
+        if let Ok(value) = platform::value_of_input(&event).parse() {
             setter.set(value);
         }
     };
