@@ -1,6 +1,7 @@
 //! The action lines of lessons, situations and drills.
 //!
-//! A line is an action of the simulator (see [`slotscope_core::sim::syntax`]), or one of these:
+//! A line is an action of the simulator (see [`slotscope_core::sim::syntax`]), another
+//! [`Operation`], or one of these:
 //!
 //! | line | effect |
 //! | --- | --- |
@@ -15,7 +16,7 @@ pub(crate) use slotscope_core::sim::syntax::parse_micros as micros;
 use slotscope_core::{
     config,
     sim::{
-        Action, HostIdx, Plan,
+        Action, HostIdx, Operation, OperationError, Plan,
         syntax::{ParseActionError, parse_actions},
     },
 };
@@ -27,6 +28,8 @@ use crate::predicate::{Predicate, PredicateError};
 pub(crate) enum LessonAction {
     /// Simulator actions that happen at the same instant.
     World(Vec<Action>),
+    /// Operations on named applications or on replication.
+    Operations(Vec<Operation>),
     /// Slot migrations, which run one after the other. Drills cannot use these.
     Move(Vec<Action>),
     /// The reader's client sends a command, and may follow redirections.
@@ -75,7 +78,7 @@ const EXPECTED: &str = "an action of the plan's nodes expected: kill, restart, f
      disk-full, disk-free with a port; cut, join, cut-line, join-line with two; wall with groups of \
      ports; heal; fix; latency with two and a time; clock with a port and a time; app with its rows; command with a port (or \
      all) and its words; move with slots and a port; say with words; wait with a predicate or a \
-     time; begin-again";
+     time; begin-again; lock, reader, load, pipeline, subscriber, sync, pause, resume, stop or place";
 
 /// Why an action line cannot be parsed.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
@@ -89,6 +92,9 @@ pub enum ActionError {
     /// Only scenario files can use this action.
     #[error("{EXPECTED}")]
     Unsupported,
+    /// An operation is malformed, or exceeds a limit.
+    #[error(transparent)]
+    Operation(#[from] OperationError),
     /// The predicate of `wait` is malformed.
     #[error(transparent)]
     Predicate(#[from] PredicateError),
@@ -114,6 +120,9 @@ pub(crate) fn parse(line: &str, plan: &Plan, inputs: &Inputs) -> Result<LessonAc
         // Lessons and drills have a fixed set of hosts, and no events or views for these actions.
         ["add" | "remove" | "leave" | "loss" | "app-ends" | "type" | "interrupt", ..] => {
             Err(ActionError::Unsupported)
+        }
+        [first, ..] if Operation::is_keyword(first) => {
+            Ok(LessonAction::Operations(Operation::parse(&args, &ports)?))
         }
         _ => actions().map(LessonAction::World),
     }

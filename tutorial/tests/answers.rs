@@ -45,7 +45,8 @@ fn every_answer_holds_under_its_versions_in_both_languages() {
 fn a_replay_shows_the_same_frames_and_replies() {
     for run in ANSWERS.iter().flat_map(|answer| &answer.runs) {
         let run: AnswerRun = postcard::from_bytes(&postcard::to_allocvec(run).unwrap()).unwrap();
-        let mut world = World::replay(run.plan.clone(), &run.journal, run.starts_at).unwrap();
+        let mut world =
+            World::replay_operations(run.plan.clone(), &run.journal, run.starts_at).unwrap();
         for frame in &run.frames {
             world.seek(frame.at);
             let cluster = ClusterSnapshot::capture(&world);

@@ -51,7 +51,9 @@ fn a_line_leads_to_the_decision_that_wrote_it() {
     let mut seen = BTreeSet::new();
     for one in load_situations(&crate_path("situations")).unwrap() {
         let (_, situation) = &one.translations[0];
-        let world = World::replay(situation.plan.clone(), &situation.journal, one.ends.0).unwrap();
+        let world =
+            World::replay_operations(situation.plan.clone(), &situation.journal, one.ends.0)
+                .unwrap();
         for record in world.records(0) {
             let What::Decided(reason) = &record.what else { continue };
             let Some((_, text)) = reason.log_line() else { continue };

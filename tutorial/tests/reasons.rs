@@ -100,7 +100,7 @@ fn every_refusal_occurs_in_a_lesson_or_situation() {
     for loaded in load_situations(&folder("situations")).unwrap() {
         let (_, situation) = &loaded.translations[0];
         let (plan, journal) = (situation.plan.clone(), &situation.journal);
-        let mut world = World::replay(plan, journal, situation.at).unwrap();
+        let mut world = World::replay_operations(plan, journal, situation.at).unwrap();
         while world.now() < loaded.ends.0 {
             collect_reasons(&world, &mut seen);
             world.seek(world.now().plus_ms(1000));
@@ -133,7 +133,7 @@ fn no_counterfactual_adds_a_fault() {
     for loaded in load_situations(&folder("situations")).unwrap() {
         let (_, situation) = &loaded.translations[0];
         let (plan, journal) = (situation.plan.clone(), &situation.journal);
-        let world = World::replay(plan, journal, situation.at).unwrap();
+        let world = World::replay_operations(plan, journal, situation.at).unwrap();
         let before = faults(&world);
         let mut changes: Vec<Change> = Vec::new();
         for host in (0_u16..).zip(world.hosts()).map(|(n, _)| HostIdx(n)) {
@@ -170,7 +170,7 @@ fn each_demonstrated_decision_has_a_counterfactual() {
         let (_, situation) = &loaded.translations[0];
         let Some(about) = situation.about else { continue };
         let (plan, journal) = (situation.plan.clone(), &situation.journal);
-        let world = World::replay(plan, journal, situation.at).unwrap();
+        let world = World::replay_operations(plan, journal, situation.at).unwrap();
         let (host, reason): (HostIdx, Reason) = match about {
             FeaturedDecision::Asked(host, why) => (host, world.why(host, why).unwrap()),
             FeaturedDecision::Decided(seq) => {

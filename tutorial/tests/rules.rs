@@ -16,7 +16,7 @@ use slotscope_tutorial::{Situation, load_situations};
 fn play(situation: &Situation, ends: Instant, without: Option<&str>) -> World {
     let mut plan = situation.plan.clone();
     plan.config.extend(without.map(|guard| ("slotscope-break".into(), guard.into())));
-    World::replay(plan, &situation.journal, ends).unwrap()
+    World::replay_operations(plan, &situation.journal, ends).unwrap()
 }
 
 /// The decisions and replies of a run, without its messages.

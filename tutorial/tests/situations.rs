@@ -22,7 +22,8 @@ fn each_situation_ends_as_predicted() {
             situation.id
         );
         let mut world =
-            World::replay(situation.plan.clone(), &situation.journal, situation.at).unwrap();
+            World::replay_operations(situation.plan.clone(), &situation.journal, situation.at)
+                .unwrap();
         let id = &situation.id;
         assert_eq!(situation.snapshot, ClusterSnapshot::capture(&world), "{id}");
         assert!(situation.topic.is_some() && !situation.title.is_empty(), "{id}");
@@ -36,7 +37,7 @@ fn each_situation_ends_as_predicted() {
         let Some(version) = &situation.compared_version else { continue };
         let mut plan = situation.plan.clone();
         plan.config.push(("slotscope-like".into(), version.clone()));
-        let other = World::replay(plan, &situation.journal, *at).unwrap();
+        let other = World::replay_operations(plan, &situation.journal, *at).unwrap();
         let other_predicate = loaded
             .compared_outcome
             .as_ref()

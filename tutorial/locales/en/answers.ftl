@@ -2,6 +2,8 @@
 
 action-kill = { $port } is killed.
 action-restart = { $port } starts again.
+action-pause = Application { $app } pauses.
+action-resume = Application { $app } resumes.
 action-freeze = { $port } freezes.
 action-thaw = { $port } resumes.
 action-disk-full = The disk of { $port } fills up.

@@ -2,6 +2,8 @@
 
 action-kill = { $port } 宕机。
 action-restart = { $port } 重新启动。
+action-pause = 应用 { $app } 挂起。
+action-resume = 应用 { $app } 恢复运行。
 action-freeze = { $port } 挂起。
 action-thaw = { $port } 恢复运行。
 action-disk-full = { $port } 的磁盘写满了。

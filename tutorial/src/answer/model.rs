@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 use slotscope_core::{
-    sim::{Plan, TimedAction},
+    sim::{Plan, TimedOperation},
     time::Instant,
 };
 
@@ -205,7 +205,7 @@ pub struct AnswerRun {
     /// The world.
     pub plan: Plan,
     /// All actions, including the preparation.
-    pub journal: Vec<TimedAction>,
+    pub journal: Vec<TimedOperation>,
     /// The end of the preparation.
     pub starts_at: Instant,
     /// The end of the script.

@@ -6,7 +6,7 @@
 use std::rc::Rc;
 
 use slotscope_core::{
-    sim::{NodePlan, Record, TimedAction, World},
+    sim::{NodePlan, Record, TimedOperation, World},
     time::Instant,
 };
 
@@ -31,7 +31,7 @@ pub trait AddressBook {
 #[derive(Clone, Debug)]
 pub struct LabLine {
     /// The actions for the Lab to repeat.
-    pub actions: Vec<TimedAction>,
+    pub actions: Vec<TimedOperation>,
     /// When the line ended.
     pub until: Instant,
     /// The terminal's output.

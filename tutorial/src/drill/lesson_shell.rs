@@ -8,7 +8,7 @@ use std::rc::Rc;
 
 use serde::{Deserialize, Serialize};
 use slotscope_core::{
-    sim::{Action, Plan, Terminal, TimedAction},
+    sim::{Action, Plan, Terminal, TimedOperation},
     time::Instant,
 };
 
@@ -81,8 +81,13 @@ impl LessonShell {
                 output = messages.count("practice-too-long", TypedLine::MAX_DURATION_MS / 1000);
                 errors = vec![output.clone()];
             } else {
-                let new = drill_world.world.journal().iter().skip(done);
-                typed.actions = new.map(|entry| (since(entry.at), entry.action.clone())).collect();
+                let new = drill_world
+                    .world
+                    .operations()
+                    .iter()
+                    .skip(done)
+                    .filter_map(TimedOperation::to_action);
+                typed.actions = new.map(|entry| (since(entry.at), entry.action)).collect();
                 // Failure detection takes longer than a line, so remind the reader to wait.
                 if !has_waited
                     && typed.actions.iter().any(|(_, action)| matches!(action, Action::Kill(_)))
@@ -107,11 +112,11 @@ impl LessonShell {
 /// Wraps a lesson's run in a drill without a story, whose alert is at `at`.
 pub(super) fn drill(
     plan: Plan,
-    journal: Vec<TimedAction>,
+    journal: Vec<TimedOperation>,
     at: Instant,
     messages: Messages,
 ) -> Drill {
-    let fault = |TimedAction { at, action }| Fault { at, action, job: None };
+    let fault = |TimedOperation { at, operation, .. }| Fault { at, operation, job: None };
     let faults = journal.into_iter().map(fault).collect();
     let script = Script { faults, alert_at: at, ..Script::new(plan) };
     let (source, variant) = (Source::Folder(String::new()), Variant::default());

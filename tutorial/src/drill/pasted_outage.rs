@@ -204,7 +204,7 @@ fn script(outage: &Outage, nodes: &[NodePlan]) -> Option<Script> {
         if dies {
             script.faults.push(Fault {
                 at: FAILURE_AT,
-                action: Action::Kill(script.host(node.port)?),
+                operation: Action::Kill(script.host(node.port)?).into(),
                 job: None,
             });
             script.culprits.push(node.port);

@@ -4,7 +4,9 @@ use std::rc::Rc;
 
 use slotscope_core::{
     client::Value,
-    sim::{Action, FaultEffect, HostIdx, Plan, TimedAction, Watch, World},
+    sim::{
+        Action, FaultEffect, HostIdx, Operation, OperationError, Plan, TimedOperation, Watch, World,
+    },
     time::Instant,
 };
 
@@ -25,7 +27,7 @@ pub struct Scene {
     /// The simulated cluster.
     pub plan: Plan,
     /// All actions of the script and of the user.
-    pub journal: Vec<TimedAction>,
+    pub journal: Vec<TimedOperation>,
     /// The moment to show.
     pub at: Instant,
     /// The ports to highlight.
@@ -42,7 +44,7 @@ pub(super) struct DrillWorld {
     /// The number of changes that the user has made.
     pub changes: u32,
     /// The user's actions, if they are to be repeated in another world.
-    pub performed: Option<Vec<TimedAction>>,
+    pub performed: Option<Vec<TimedOperation>>,
 }
 
 impl DrillWorld {
@@ -54,8 +56,8 @@ impl DrillWorld {
         let faults = script
             .faults
             .iter()
-            .map(|fault| TimedAction { at: fault.at, action: fault.action.clone() });
-        world.expect(&faults.collect::<Vec<_>>());
+            .map(|fault| TimedOperation::new(fault.at, fault.operation.clone()));
+        world.schedule(&faults.collect::<Vec<_>>());
         let alert_at = script.alert_at;
         let mut drill_world = Self {
             drill,
@@ -115,11 +117,21 @@ impl DrillWorld {
         };
         self.changes += u32::from(is_change);
         if let Some(performed) = &mut self.performed {
-            performed.push(TimedAction { at: self.world.now(), action: action.clone() });
+            performed.push(TimedOperation::new(self.world.now(), action.clone()));
         }
         let reply = self.world.interject(action);
         self.monitoring.update(&self.world);
         reply
+    }
+
+    pub(super) fn apply(&mut self, operation: Operation) -> Result<(), OperationError> {
+        self.world.interject_operation(operation.clone())?;
+        self.changes += 1;
+        if let Some(performed) = &mut self.performed {
+            performed.push(TimedOperation::new(self.world.now(), operation));
+        }
+        self.monitoring.update(&self.world);
+        Ok(())
     }
 
     /// The machine with this port. In the Lab, a new server may have the port of a removed one.
@@ -148,19 +160,19 @@ impl DrillWorld {
             {
                 let is_next = !finished.contains(&job);
                 finished.push(job);
-                if !is_next || fault.action.fault_effect() != FaultEffect::Mends {
+                if !is_next || fault.operation.fault_effect() != FaultEffect::Mends {
                     continue;
                 }
             }
-            ahead.push(TimedAction { at: fault.at, action: fault.action.clone() });
+            ahead.push(TimedOperation::new(fault.at, fault.operation.clone()));
         }
-        self.world.expect(&ahead);
+        self.world.schedule(&ahead);
     }
 
     /// The run up to now, to be shown at `at`.
     pub(super) fn scene(&self, at: Instant, ringed: Vec<u16>) -> Scene {
-        let journal = self.world.journal();
-        let journal = journal[..journal.len() - self.world.ahead().len()].to_vec();
+        let journal = self.world.operations();
+        let journal = journal[..journal.len() - self.world.scheduled().len()].to_vec();
         Scene { plan: self.world.plan().clone(), journal, at, highlighted: ringed }
     }
 }

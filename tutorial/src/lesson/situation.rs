@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 use slotscope_core::{
     explain::Why,
-    sim::{HostIdx, Plan, TimedAction},
+    sim::{HostIdx, Plan, TimedOperation},
     time::Instant,
 };
 
@@ -35,7 +35,7 @@ pub struct Situation {
     /// The world.
     pub plan: Plan,
     /// All actions, both before and after the opening.
-    pub journal: Vec<TimedAction>,
+    pub journal: Vec<TimedOperation>,
     /// The moment at which it opens.
     pub at: Instant,
     /// The moment at which the outcome is clear.

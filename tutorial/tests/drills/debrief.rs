@@ -84,7 +84,7 @@ fn the_scene_and_the_link_reproduce_the_run() {
     let end = slotscope_core::time::Instant::from_millis(
         1000 * debrief.outcome.timeline.seconds.len() as u64,
     );
-    let world = World::replay(scene.plan, &scene.journal, end).unwrap();
+    let world = World::replay_operations(scene.plan, &scene.journal, end).unwrap();
     let failed: u64 =
         debrief.outcome.timeline.seconds.iter().map(|second| u64::from(second.failed)).sum();
     assert_eq!(world.ledger(0).unwrap().errors, failed);

@@ -49,6 +49,8 @@ pub(super) enum Cause {
 /// Why a row of a script failed.
 #[derive(Debug, thiserror::Error)]
 pub(super) enum RunError {
+    #[error(transparent)]
+    Operation(#[from] slotscope_core::sim::OperationError),
     #[error("{0}")]
     InvalidWorld(String),
     #[error("the reply does not contain `{expected}`: {reply}")]

@@ -2,7 +2,7 @@
 
 use slotscope_core::{
     config::Version,
-    sim::{Action, HostIdx, Plan},
+    sim::{Action, HostIdx, Operation, Plan},
 };
 
 use super::{
@@ -47,6 +47,7 @@ pub(super) struct Scene {
 pub(super) enum Step {
     Start,
     Act { actions: Vec<Action>, is_quiet: bool },
+    Apply { operations: Vec<Operation>, is_quiet: bool },
     Command(CommandStep),
     Sleep { ms: u64 },
     Wait(Predicate),
@@ -247,6 +248,7 @@ impl Scene {
             LessonAction::World(actions) | LessonAction::Move(actions) => {
                 Step::Act { actions, is_quiet }
             }
+            LessonAction::Operations(operations) => Step::Apply { operations, is_quiet },
             LessonAction::Wait(Until::ElapsedMs(ms)) => Step::Sleep { ms },
             LessonAction::Wait(Until::Holds(predicate)) => Step::Wait(parse_predicate(&predicate)?),
             LessonAction::Say { .. } | LessonAction::BeginAgain => {

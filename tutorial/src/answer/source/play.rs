@@ -107,7 +107,7 @@ impl Playback {
             path: answer.path(),
             version: self.version.name().into(),
             plan: self.world.plan().clone(),
-            journal: self.world.journal().to_vec(),
+            journal: self.world.operations().to_vec(),
             starts_at: self.starts_at,
             ends_at: self.world.now(),
             frames: self.frames.clone(),
@@ -127,6 +127,17 @@ impl Playback {
                 self.sleep(PAUSE_MS);
             }
             Step::Act { actions, is_quiet } => self.act(actions, *is_quiet),
+            Step::Apply { operations, is_quiet } => {
+                for operation in operations {
+                    if !is_quiet
+                        && let Some(text) = transcript::describe_pause(operation, self.lang)
+                    {
+                        let entry = Entry::Action { at: self.world.now(), text };
+                        self.entries.push((self.world.next_seq(), entry));
+                    }
+                    self.world.apply(operation.clone())?;
+                }
+            }
             Step::Command(command) => self.command(line, command)?,
             Step::Sleep { ms } => self.sleep(*ms),
             Step::Wait(predicate) => {

@@ -1,6 +1,6 @@
 //! The text of a transcript: commands, shortened replies, and sentences for faults.
 
-use slotscope_core::sim::{Action, HostIdx, World};
+use slotscope_core::sim::{Action, HostIdx, Operation, World, apps::AppOperation};
 
 use crate::{
     Lang,
@@ -11,6 +11,16 @@ static MESSAGES: Catalog = Catalog::new(&LOCALES, "answers");
 
 /// A reply of up to this many lines is always shown whole.
 const SHORT_REPLY_LINES: usize = 4;
+
+/// A sentence for `pause` or `resume`. Other operations only set up a scene.
+pub(super) fn describe_pause(operation: &Operation, lang: Lang) -> Option<String> {
+    let (id, app) = match operation {
+        Operation::App(AppOperation::Pause { app, .. }) => ("action-pause", app),
+        Operation::App(AppOperation::Resume { app }) => ("action-resume", app),
+        _ => return None,
+    };
+    Some(MESSAGES.format(lang, id, &[("app", app)]))
+}
 
 /// Whether `text` contains one of the alternatives in `expected`, which ` | ` separates.
 pub(super) fn matches(text: &str, expected: &str) -> bool {

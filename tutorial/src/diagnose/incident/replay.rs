@@ -5,7 +5,7 @@ use slotscope_core::{
     bus::NodeFlags,
     epoch::Epoch,
     id::NodeId,
-    sim::{Action, HostIdx, Known, NetPlan, NodePlan, Plan, Runs, TimedAction},
+    sim::{Action, HostIdx, Known, NetPlan, NodePlan, Plan, Runs, TimedOperation},
     time::Instant,
 };
 
@@ -70,7 +70,7 @@ impl Incident {
         Replay { situation, facts: [narrator.server_facts(), narrator.event_facts()].concat() }
     }
 
-    fn journal(&self) -> Vec<TimedAction> {
+    fn journal(&self) -> Vec<TimedOperation> {
         let mut journal = Vec::new();
         for fault in &self.faults {
             let (at, who) = (Instant::from_millis(FAULT_MS + fault.after_ms), host(fault.server));
@@ -99,9 +99,9 @@ impl Incident {
                     (vec![Action::Command(who, args.collect())], Vec::new())
                 }
             };
-            journal.extend(inject.into_iter().map(|action| TimedAction { at, action }));
+            journal.extend(inject.into_iter().map(|action| TimedOperation::new(at, action)));
             if let Some(at) = fault.back_ms.map(|ms| at.plus_ms(ms)) {
-                journal.extend(recover.into_iter().map(|action| TimedAction { at, action }));
+                journal.extend(recover.into_iter().map(|action| TimedOperation::new(at, action)));
             }
         }
         journal.sort_by_key(|entry| entry.at);

@@ -61,7 +61,8 @@ fn summarize(incident: &Incident) -> String {
 /// The indexes of the replicas that are masters when the replay is over.
 fn promoted(incident: &Incident) -> Vec<usize> {
     let situation = incident.replay(Lang::En).situation;
-    let mut world = World::replay(situation.plan, &situation.journal, Instant::ZERO).unwrap();
+    let mut world =
+        World::replay_operations(situation.plan, &situation.journal, Instant::ZERO).unwrap();
     world.seek(situation.ends_at);
     let is_promoted = |index: &usize| {
         let view = world.snapshot(HostIdx(u16::try_from(*index).unwrap()));
@@ -186,7 +187,12 @@ fn any_part_of_the_logs_gives_a_cluster_that_starts_or_none() {
             let Some(replay) = from_logs(&thinned).map(|one| one.replay(Lang::Zh)) else {
                 continue;
             };
-            World::replay(replay.situation.plan, &replay.situation.journal, Instant::ZERO).unwrap();
+            World::replay_operations(
+                replay.situation.plan,
+                &replay.situation.journal,
+                Instant::ZERO,
+            )
+            .unwrap();
             assert!(
                 replay.facts.iter().all(|fact| fact.text.ends_with('。')),
                 "{:?}",

@@ -1,5 +1,7 @@
 //! Why a command of the simulated shell fails, and the message that the terminal shows.
 
+use slotscope_core::sim::OperationError;
+
 use super::vocabulary::nearest_command;
 use crate::drill::{Drill, DrillError};
 
@@ -20,6 +22,9 @@ pub(super) enum SyntaxError {
 pub(super) enum CommandError {
     Syntax(SyntaxError),
     Drill(DrillError),
+    Operation(OperationError),
+    /// A valid operation had no effect. Holds the translated reason.
+    Refused(String),
     NotFound(String),
     /// Wrong arguments. Holds the ID of the usage message.
     Usage(&'static str),
@@ -78,6 +83,8 @@ impl CommandError {
         match self {
             Self::Syntax(error) => messages.text(error.message_id()),
             Self::Drill(error) => error.to_string(),
+            Self::Operation(error) => messages.operation_error(error),
+            Self::Refused(reason) => reason.clone(),
             Self::NotFound(name) => match (not_found_id(name), nearest_command(name)) {
                 ("not-found", Some(nearest)) => {
                     messages.format("not-found-near", &[("name", name), ("other", &nearest)])

@@ -74,7 +74,7 @@ impl Interpreter<'_> {
             .script
             .faults
             .iter()
-            .any(|fault| fault.action == Action::DiskFull(host, true))
+            .any(|fault| fault.operation == Action::DiskFull(host, true).into())
     }
 
     fn df(&self, port: u16) -> String {

@@ -160,7 +160,7 @@ fn parse(id: &str, text: &str) -> Result<LoadedSituation, LineError> {
         Some((at, about)) => (at, Some(about)),
         None => (world.now(), None),
     };
-    let journal = world.journal().to_vec();
+    let journal = world.operations().to_vec();
     world.seek(at);
     let required = |lang: &str, field: &str| {
         let found = texts.iter().find(|(text_lang, name, _)| (*text_lang, *name) == (lang, field));

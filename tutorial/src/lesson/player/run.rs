@@ -145,6 +145,11 @@ impl Run {
             LessonAction::World(actions) | LessonAction::Move(actions) => {
                 actions.into_iter().for_each(|action| self.world.act(action));
             }
+            LessonAction::Operations(operations) => {
+                for operation in operations {
+                    self.world.apply(operation).map_err(action::ActionError::from)?;
+                }
+            }
             LessonAction::Say { follows, words } => self.send_from_client(follows, &words),
             LessonAction::Wait(Until::ElapsedMs(ms)) => {
                 self.world.seek(self.world.now().plus_ms(ms));

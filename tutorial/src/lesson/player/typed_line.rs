@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 use slotscope_core::{
-    sim::{Action, Plan, TimedAction},
+    sim::{Action, Plan, TimedOperation},
     time::Instant,
 };
 
@@ -27,7 +27,7 @@ pub struct LineRequest {
     /// The world.
     pub plan: Plan,
     /// All actions so far.
-    pub journal: Vec<TimedAction>,
+    pub journal: Vec<TimedOperation>,
     /// The moment of the line; nothing in the journal is later.
     pub at: Instant,
 }
@@ -82,7 +82,7 @@ impl Player {
     #[must_use]
     pub fn line_request(&self, line: &str, lang: Lang, is_first: bool) -> LineRequest {
         let world = &self.runs[self.current_stop().screen_run].world;
-        let (plan, journal) = (world.plan().clone(), world.journal().to_vec());
+        let (plan, journal) = (world.plan().clone(), world.operations().to_vec());
         let at = world.now().plus_ms(PRESS_GAP_MS);
         LineRequest { line: line.into(), lang: lang.id().into(), is_first, plan, journal, at }
     }

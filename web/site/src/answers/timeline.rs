@@ -61,8 +61,9 @@ pub(super) fn view(run: &AnswerRun, messages: &Messages) -> Result<Html> {
 
 /// The periods of each drawn server that exists throughout and changes its state.
 fn sample(run: &AnswerRun, start_ms: u64, length_ms: u64) -> Result<Vec<Vec<Period>>> {
-    let mut world = World::replay(run.plan.clone(), &run.journal, Instant::from_millis(start_ms))
-        .map_err(Error::msg)?;
+    let mut world =
+        World::replay_operations(run.plan.clone(), &run.journal, Instant::from_millis(start_ms))
+            .map_err(Error::msg)?;
     let capture = |n| {
         let at = Instant::from_millis(start_ms + length_ms * n / SAMPLES);
         world.seek(at);

@@ -232,9 +232,9 @@ pub(super) fn seconds_to_alert(script: &Script) -> u64 {
     let timeout_ms = setting(script, TIMEOUT);
     let (mut ms, mut busy_until) = (0, Instant::ZERO);
     for fault in script.faults.iter().filter(|fault| fault.at < script.alert_at) {
-        let busy_ms = match fault.action {
-            Action::Cut(..) => replica_validity_ms(script),
-            Action::Kill(_) | Action::Freeze(_) => 3 * timeout_ms,
+        let busy_ms = match fault.operation.as_action() {
+            Some(Action::Cut(..)) => replica_validity_ms(script),
+            Some(Action::Kill(_) | Action::Freeze(_)) => 3 * timeout_ms,
             _ => SERVING_MS,
         };
         let end = fault.at.plus_ms(busy_ms).min(script.alert_at).max(busy_until);

@@ -29,9 +29,10 @@ const NEEDS_SIMULATOR: &str = "needs-simulator";
 
 /// If the drill cannot run on real processes, the ID of the message that says why.
 pub(in crate::commands::drill) fn unsupported_reason(script: &Script) -> Option<&'static str> {
-    let first = script.faults.iter().find_map(|fault| match fault.action {
-        Action::Cut(..) if is_restored_before_alert(script, fault) => None,
-        _ => unsupported_action(&fault.action),
+    let first = script.faults.iter().find_map(|fault| match fault.operation.as_action() {
+        Some(Action::Cut(..)) if is_restored_before_alert(script, fault) => None,
+        Some(action) => unsupported_action(action),
+        None => Some(NEEDS_SIMULATOR),
     });
     let again = script.rules.second_fault.iter().find_map(|(_, target)| match target {
         FaultTarget::Action(action) => unsupported_action(action),
@@ -64,10 +65,12 @@ fn commands(script: &Script) -> impl Iterator<Item = &[String]> {
         FaultTarget::Action(action) => Some(action),
         FaultTarget::SlotOwner(_) | FaultTarget::MachineWithMostMasters => None,
     });
-    script.faults.iter().map(|fault| &fault.action).chain(again).filter_map(|action| match action {
-        Action::Command(_, args) => Some(args.as_slice()),
-        _ => None,
-    })
+    script.faults.iter().filter_map(|fault| fault.operation.as_action()).chain(again).filter_map(
+        |action| match action {
+            Action::Command(_, args) => Some(args.as_slice()),
+            _ => None,
+        },
+    )
 }
 
 fn unsupported_action(action: &Action) -> Option<&'static str> {
@@ -104,10 +107,10 @@ fn unsupported_action(action: &Action) -> Option<&'static str> {
 /// Whether this fault cuts a replication link that is restored before the alert. `link_faults`
 /// supports only that.
 fn is_restored_before_alert(script: &Script, cut: &Fault) -> bool {
-    let Action::Cut(one, other) = cut.action else { return false };
+    let Some(&Action::Cut(one, other)) = cut.operation.as_action() else { return false };
     let restores = |fault: &Fault| {
         (cut.at..=script.alert_at).contains(&fault.at)
-            && [Action::Heal, Action::Join(one, other)].contains(&fault.action)
+            && [Action::Heal, Action::Join(one, other)].map(Into::into).contains(&fault.operation)
     };
     link_faults::pair(&script.plan, one, other).is_some() && script.faults.iter().any(restores)
 }

@@ -123,10 +123,11 @@ impl RealDrill {
             // A stopped job still undoes its faults, so that no server stays frozen.
             let is_stopped =
                 fault.job.as_ref().is_some_and(|job| lock(&self.state).stopped_jobs.contains(job));
-            let result = if is_stopped && fault.action.fault_effect() != FaultEffect::Mends {
+            let result = if is_stopped && fault.operation.fault_effect() != FaultEffect::Mends {
                 Ok(())
             } else {
-                self.act(&fault.action)
+                // A drill with other operations does not start on real processes.
+                fault.operation.as_action().map_or(Ok(()), |action| self.act(action))
             };
             let mut state = lock(&self.state);
             if let Err(error) = result {
