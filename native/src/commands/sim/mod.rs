@@ -3,6 +3,7 @@
 mod options;
 
 use std::{
+    collections::BTreeMap,
     process::ExitCode,
     sync::{
         Mutex, PoisonError,
@@ -12,10 +13,10 @@ use std::{
     time::{Duration, Instant},
 };
 
-use anyhow::bail;
+use anyhow::{Context as _, bail};
 use slotscope_core::{
     config,
-    sim::{self, Detail, Plan, RunEnd, SeedReport, TimedAction, Watch, World},
+    sim::{self, Detail, Operation, Plan, RunEnd, SeedReport, TimedAction, Watch, World},
     time,
 };
 
@@ -48,6 +49,7 @@ pub(crate) fn run(args: &SimArgs) -> anyhow::Result<ExitCode> {
         moves: args.moves,
         broken: args.broken.as_deref(),
         like: args.like.as_deref(),
+        lines: &args.apply,
     };
     match args.seed {
         Some(seed) => run_one(seed, variant, args),
@@ -66,6 +68,8 @@ struct Variant<'a> {
     broken: Option<&'a str>,
     /// The server version to emulate.
     like: Option<&'a str>,
+    /// The operations to apply at the start of a replay.
+    lines: &'a [String],
 }
 
 /// The directive that switches a guard off.
@@ -194,6 +198,14 @@ fn run_one(seed: u64, variant: Variant<'_>, args: &SimArgs) -> anyhow::Result<Ex
         for broken in world.violations() {
             print_line(&format!("BROKEN {broken}"));
         }
+        // The report is about the run without these operations.
+        if !variant.lines.is_empty() {
+            return Ok(ExitCode::from(if world.violations().is_empty() {
+                0
+            } else {
+                EXIT_VIOLATION
+            }));
+        }
     }
     if report.is_good() {
         print_line(&format!(
@@ -220,6 +232,12 @@ fn replay(
 ) -> anyhow::Result<World> {
     let (plan, actions) = seed_run(seed, variant);
     let mut world = World::watched(plan, Watch::Full).map_err(anyhow::Error::msg)?;
+    for line in variant.lines {
+        let args: Vec<&str> = line.split_whitespace().collect();
+        for operation in Operation::parse(&args, &world.ports()).with_context(|| line.clone())? {
+            world.apply(operation)?;
+        }
+    }
     world.expect(&actions);
     let mut seq = 0;
     while world.now() < until {
@@ -228,10 +246,12 @@ fn replay(
         while ended == RunEnd::Budget {
             ended = world.run_until(step_end, BUDGET);
         }
-        for record in world.records(seq) {
-            if let Some(line) = world.line(record, Detail::Log) {
-                on_line(&line);
-            }
+        let records =
+            world.records(seq).iter().filter_map(|it| Some((it.seq, world.line(it, Detail::Log)?)));
+        let events =
+            world.events(seq).iter().filter_map(|it| Some((it.seq, world.event_line(it)?)));
+        for line in records.chain(events).collect::<BTreeMap<_, _>>().values() {
+            on_line(line);
         }
         seq = world.next_seq();
         if ended == RunEnd::Violated {
@@ -305,7 +325,8 @@ mod tests {
         for (sentinel, broken, like) in
             [(false, None, None), (true, Some("no-last-vote-epoch"), Some("valkey-9"))]
         {
-            let arguments = replay_args(42, Variant { sentinel, moves: !sentinel, broken, like });
+            let arguments =
+                replay_args(42, Variant { sentinel, moves: !sentinel, broken, like, lines: &[] });
             let line = ["slotscope", "sim"].into_iter().chain(arguments.split(' '));
             let parsed = crate::cli::Cli::try_parse_from(line).unwrap();
             let Some(crate::cli::Command::Sim(args)) = parsed.command else {
@@ -330,6 +351,14 @@ mod tests {
     }
 
     #[test]
+    fn an_application_appears_in_the_trace() {
+        let variant = Variant { lines: &["lock start A".into()], ..Variant::default() };
+        let mut trace = String::new();
+        replay(1, variant, time::Instant::from_millis(5000), |line| trace += line).unwrap();
+        assert!(trace.contains("A acquires the lock"), "{trace}");
+    }
+
+    #[test]
     fn an_unknown_rule_is_refused() {
         let args = SimArgs {
             seeds: (1, 1),
@@ -337,6 +366,7 @@ mod tests {
             seed: None,
             until: None,
             trace: false,
+            apply: Vec::new(),
             broken: Some("gravity".into()),
             sentinel: false,
             moves: false,

@@ -21,6 +21,9 @@ pub(crate) struct SimArgs {
     /// Print what happens in a single seed.
     #[arg(long, requires = "seed")]
     pub trace: bool,
+    /// Start an application in a single seed, as in the Lab's terminal; can be repeated.
+    #[arg(long, value_name = "LINE", requires = "until")]
+    pub apply: Vec<String>,
     /// Break a rule on purpose, to see that the invariants notice: no-last-vote-epoch.
     #[arg(long = "break", value_name = "RULE")]
     pub broken: Option<String>,
