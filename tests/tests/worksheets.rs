@@ -1,6 +1,8 @@
 //! The lessons by hand: every command of every `worksheet.txt`, typed into a shell with the real
-//! `redis-cli`, against nodes of ours and against the reference. A learner who types them sees the
-//! same. After each step `slotscope verify` is asked for the next one.
+//! `redis-cli`, against nodes of ours and against the reference. The sheets about applications also
+//! run on Redis 8.8 and Valkey 9.1. After each step `slotscope verify` is asked for the next one.
+//!
+//! `SLOTSCOPE_SHEETS=09,26` selects sheets.
 
 #![allow(clippy::unwrap_used, clippy::panic, reason = "helpers of tests are tests")]
 
@@ -14,7 +16,11 @@ use std::{
 };
 
 use slotscope_tests::{paths, ports, server::ServerKind};
-use slotscope_tutorial::{CommandLine, Lesson, VerifyCondition, lesson::worksheet, load_dir};
+use slotscope_tutorial::{
+    CommandLine, Lesson, VerifyCondition,
+    lesson::worksheet::{self, ServerVersion},
+    load_dir,
+};
 use tempfile::TempDir;
 
 /// The ports of the texts.
@@ -56,6 +62,19 @@ fn lessons_by_hand_on_the_reference() {
     type_all(ServerKind::Redis);
 }
 
+#[test]
+fn lessons_by_hand_on_redis_8() {
+    type_all(ServerKind::Redis8);
+}
+
+#[test]
+fn lessons_by_hand_on_valkey() {
+    type_all(ServerKind::Valkey);
+}
+
+/// The sheets that state their results for Redis 8.8 and Valkey 9.1, too.
+const FOR_ALL_VERSIONS: [&str; 6] = ["21", "22", "23", "24", "25", "26"];
+
 /// Lessons that are typed at the same time: mostly they wait, but each has its servers.
 const CONCURRENCY: usize = 6;
 
@@ -79,6 +98,7 @@ fn a_new_cluster_is_no_finished_sheet() {
                     &CommandLine {
                         command,
                         expected_output: shows,
+                        version_outputs: Vec::new(),
                         proves: VerifyCondition::Nothing,
                     },
                 );
@@ -115,7 +135,15 @@ fn by_hand() -> Vec<Lesson> {
 
 /// All lessons, some of them at the same time.
 fn type_all(make: ServerKind) {
-    for lessons in by_hand().chunks(CONCURRENCY) {
+    let mut all = by_hand();
+    if let Ok(ids) = std::env::var("SLOTSCOPE_SHEETS") {
+        all.retain(|lesson| ids.split(',').any(|id| id == lesson.id));
+        assert_eq!(all.len(), ids.split(',').count(), "not all of {ids} have a sheet");
+    } else if matches!(make, ServerKind::Redis8 | ServerKind::Valkey) {
+        all.retain(|lesson| FOR_ALL_VERSIONS.contains(&lesson.id.as_str()));
+        assert_eq!(all.len(), FOR_ALL_VERSIONS.len());
+    }
+    for lessons in all.chunks(CONCURRENCY) {
         thread::scope(|scope| {
             for lesson in lessons {
                 scope.spawn(|| {
@@ -153,6 +181,9 @@ struct Shell {
     /// Ours for each port of the texts.
     ports: Vec<u16>,
     folder: TempDir,
+    version: ServerVersion,
+    /// What the subscriber in the second terminal has to print, if one is running.
+    awaited_message: Option<String>,
 }
 
 impl Shell {
@@ -161,9 +192,18 @@ impl Shell {
         let bin = folder.path().join("bin");
         fs::create_dir(&bin).unwrap();
         symlink(paths::slotscope(), bin.join("slotscope")).unwrap();
-        if make == ServerKind::Slotscope {
-            symlink(paths::slotscope(), bin.join("redis-server")).unwrap();
+        if make != ServerKind::Redis {
+            symlink(make.program(), bin.join("redis-server")).unwrap();
         }
+        if matches!(make, ServerKind::Redis8 | ServerKind::Valkey) {
+            symlink(make.program().with_file_name("redis-cli"), bin.join("redis-cli")).unwrap();
+        }
+        let version = match make {
+            ServerKind::Slotscope => ServerVersion::Slotscope,
+            ServerKind::Redis => ServerVersion::Redis7,
+            ServerKind::Redis8 => ServerVersion::Redis8,
+            ServerKind::Valkey => ServerVersion::Valkey9,
+        };
         let path = format!("{}:{}", bin.display(), std::env::var("PATH").unwrap());
         let mut child = Command::new("bash")
             .env("PATH", path)
@@ -176,14 +216,24 @@ impl Shell {
         // `slotscope create-cluster` wants them in a row.
         let first = ports::free_run(PORTS.end - PORTS.start);
         let ports = (first..).take(PORTS.len()).collect();
-        Self { child, input, output: BufReader::new(output), ports, folder }
+        Self {
+            child,
+            input,
+            output: BufReader::new(output),
+            ports,
+            folder,
+            version,
+            awaited_message: None,
+        }
     }
 
     /// Types a line until it shows what it should: servers need a moment for some things.
     fn types(&mut self, lesson: &str, typed: &CommandLine) {
         let (command, shows) =
-            (self.translated(&typed.command), self.translated(&typed.expected_output));
-        if command.contains(" -r -1 ") {
+            (self.translated(&typed.command), self.translated(typed.output_on(self.version)));
+        let is_subscriber = command.contains(" SUBSCRIBE ");
+        if is_subscriber || command.contains(" -r -1 ") {
+            self.awaited_message = is_subscriber.then_some(shows);
             // It runs until Ctrl-C, in a second terminal.
             self.run(&format!("{command} > second-terminal.txt 2>&1 &"));
             return;
@@ -196,15 +246,25 @@ impl Shell {
                 last = self.run(&command);
                 tries += 1;
             }
-            last.contains(&shows)
+            // An error such as `MOVED 12182 127.0.0.1:7002` contains many numbers.
+            match shows.parse::<u64>() {
+                Ok(_) => last.lines().any(|line| line == shows),
+                Err(_) => last.contains(&shows),
+            }
         });
         assert!(seen, "lesson {lesson}: $ {command}\nshows no `{shows}`, but\n{last}");
     }
 
-    /// The program there goes on counting, and has met no error.
+    /// The program there has got exactly one message, or keeps counting and has met no error.
     fn stops_second_terminal(&mut self) {
         let file = self.folder.path().join("second-terminal.txt");
         let printed = || fs::read_to_string(&file).unwrap();
+        if let Some(message) = self.awaited_message.take() {
+            assert!(eventually(|| printed().contains(&message)), "{}", printed());
+            assert_eq!(printed().matches("message\n").count(), 1, "{}", printed());
+            self.run("kill $!");
+            return;
+        }
         let before = printed().lines().count();
         assert!(eventually(|| printed().lines().count() > before + 10), "{}", printed());
         self.run("kill $!");
@@ -212,12 +272,13 @@ impl Shell {
         assert!(printed().lines().all(is_fine), "{}", printed());
     }
 
-    /// `slotscope sheet --port` prints the lines that are typed here.
+    /// `slotscope sheet --port` prints the lines that are typed here, and their results.
     fn has_its_sheet(&self, lesson: &Lesson) {
         let (_, sheet) =
             self.slotscope(&["sheet", &lesson.id, "--port", &self.ports[0].to_string()]);
         for typed in lesson.worksheet.iter().flat_map(|step| &step.commands) {
-            let line = format!("$ {}\n", self.translated(&typed.command));
+            let rows = [vec![typed.command.clone()], typed.shown_outputs()].concat();
+            let line = format!("$ {}\n", self.translated(&rows.join("\n    → ")));
             assert!(sheet.contains(&line), "lesson {}: no {line}in {sheet}", lesson.id);
         }
     }

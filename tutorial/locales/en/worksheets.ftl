@@ -168,3 +168,81 @@ sentinel-old-master = Restart the old master, and write to it right away. It acc
 sentinel-demotion = About ten seconds later, a Sentinel makes the old master a replica. A few seconds after that, the key z is lost.
 sentinel-no-majority = Stop two Sentinels, and lower the quorum to 1. After five seconds, the last Sentinel notices that they are down. It can mark the master as down alone, but a failover still needs two of the three votes.
 sentinel-stop = Stop all servers and Sentinels.
+
+## 21-why-slots
+
+why-slots-fill = Check that each master is ready. Then store 1000 keys. The script tries them all on every server, and each master accepts only the keys of its own slots.
+why-slots-count = Each master has about a third of the keys.
+why-slots-heartbeat = Let 7000 log the size of each heartbeat. 2048 of these bytes are one bit for each of the 16384 slots. With 65536 slots, that part would take 8192 bytes.
+why-slots-join = Add a fourth master, 7006, and wait until it is ready. On a hash ring, it would own some keys right away. Here it stays empty, because slots don't move by themselves.
+why-slots-choose = You choose what moves. Move just 100 slots, all from 7000. The other two masters keep all their keys.
+why-slots-rebalance = Give each master 4096 slots. This can take a few minutes. In total, about a quarter of the 1000 keys have moved, all to 7006. With modulo, about three quarters would move.
+
+## 22-hot-keys
+
+hot-keys-write = Store one key on each master.
+hot-keys-read = Read sale 800 times, and the other keys 100 times each. Then compare the servers. They own equal shares of the slots, but 7000 has served 80% of the reads.
+hot-keys-find-slot = Find the busy slot. Redis has CLUSTER SLOT-STATS since 8.2, and Valkey since 8.0. They turn it on with different values, so try both. sale is in slot 1974.
+hot-keys-find-key = Find the key. --hotkeys works only with an LFU policy, which counts how often each key is used. In production, check maxmemory first: with this policy, a full server deletes keys.
+hot-keys-copies = One key always has one master, however many masters you add. Copies under other names can spread the reads: these three belong to different masters. But each change of the price now takes three writes.
+hot-keys-replica = 7003, the replica of 7000, can serve some of the reads, too. Its answers can be out of date.
+hot-keys-tag = A widely shared hash tag overloads one master, too. This script stores 3000 keys with the tag shop, and they all land in one slot.
+hot-keys-big = Make a big key on 7001: a set with 20000 members, added 500 at a time. --bigkeys searches only the server that you ask, so run it on each master.
+hot-keys-unlink = If this setting is no, all other clients of the server wait while DEL frees a big key. On Redis and Valkey, UNLINK frees a big key in the background, whatever the setting is.
+
+## 23-replica-reads
+
+reads-readonly = Write foo on 7002. Its replica, 7005, redirects you, until you accept old data by sending READONLY on the same connection.
+reads-add-replica = Add an empty server, 7006, as a second replica of 7002. For this exercise, a wrong password for the master delays its first sync.
+reads-empty = 7006 has no data yet, but it doesn't answer with an error. It says that foo doesn't exist.
+reads-first-sync = Remove the wrong password. After its first sync, 7006 has foo.
+reads-break-link = Break the replication link of 7006: set the wrong password again, and close the connection.
+reads-stale = Write v2. WAIT says that one replica has it, but not which one. Read both replicas: you get the new value, and then the old one. That is a stale read.
+reads-forbid = Forbid stale data, and 7006 answers with an error. This works because 7006 knows that its link is down. If packets just get lost, it keeps answering until repl-timeout has passed: 60 seconds by default.
+reads-wait-for-all = Repair the link, and write v3. Once WAIT answers 2, both replicas have the new value.
+reads-minority = Freeze two of the three masters. After the node timeout, 7005 stops serving reads, because it can't reach a majority of the masters.
+reads-when-down = With this setting, 7005 answers anyway. It can't know whether its value is still the newest.
+reads-unfreeze = Let both masters run again. To be sure that you see your own write, read it from its master.
+
+## 24-resync
+
+resync-offset = Write foo, and wait until the replica, 7005, has it. Then look at the offset before and after a second write. It grows by 30, the size of that command in bytes. A PING from the master can add 14.
+resync-backlog = The backlog keeps the newest bytes that the master has sent. Look at its default size, and set it to 1 MB. Then clear the statistics, so that they count only the next syncs.
+resync-short-break = Break the replication link: for this exercise, give 7005 a wrong password for its master, and close the connection. Then write 100 kB five times.
+resync-partial = Repair the link. The missing 500 kB are still in the backlog, so a partial resync is enough.
+resync-long-break = Break the link again. This time write 3 MB, which is more than the backlog holds.
+resync-full = Repair the link. The oldest missing bytes have left the backlog, so 7005 needs a full sync.
+resync-small-buffer = During a full sync, new writes wait in the master's output buffer. Limit it to 2 MB, and make a snapshot take five seconds. Redis 8 can also buffer these writes on the replica, so turn that off.
+resync-load = Break the link and write 3 MB, so that 7005 needs another full sync. Type the last line in a second terminal, and leave it running. It writes about 2 MB each second.
+resync-loop = Remove the wrong password. About 10 MB arrive during each snapshot, so the buffer overflows, and the master closes the connection. The link stays down, and the log gets a new line for each attempt.
+resync-raise-limit = Raise the limit, so that the buffer holds all the writes of one sync. 7005 catches up while the writes continue. In production, check first that the master has that much free memory.
+resync-stop-load = Stop the writes in the second terminal with Ctrl-C.
+resync-failover = Let 7005 take over. It remembers the old replication ID as master_replid2, so 7002 can follow it with a partial resync.
+
+## 25-many-keys
+
+many-keys-fill = Check that each master is ready. Then store 300 keys. The script tries them all on every server, and each master accepts only the keys of its own slots.
+many-keys-scan = DBSIZE and SCAN see only the server that you ask, even with -c. To find all 300 keys, scan each master. Valkey 9.1 also has CLUSTERSCAN, whose cursor leads through the whole cluster.
+many-keys-flush = FLUSHALL deletes all keys of one master, so check first that 7000 is the server of this exercise. The other masters keep their 199 keys.
+many-keys-transaction = hello and bar both belong to 7000, but to different slots. A transaction or a script with both keys is rejected. With a shared hash tag, the transaction works.
+many-keys-publish = Publish to the channel foo, which has no subscribers yet. PUBLISH sends the message to all five other servers. SPUBLISH sends it only to the replica of 7002.
+many-keys-subscribe = Type the first line in a second terminal, and the other lines here. PUBLISH answers 0, because it counts only subscribers on 7002. The subscriber on 7000 still gets “second”. It never gets “first”: no server keeps messages.
+many-keys-load-script = Stop the subscriber with Ctrl-C. Then load a script on 7002, and run it by its hash.
+many-keys-kill = Check that 7005 is in sync, and kill its master, 7002. The settings are only for this exercise: the other masters keep serving, and 7005 doesn't take over until you allow it.
+many-keys-partial = A cluster client splits a pipeline among the masters. Do that by hand, with three counters. Two commands run, and the third fails.
+many-keys-failover = Let 7005 take over. It has the keys of 7002, but not the script. An application must be ready to send its script again.
+many-keys-resend = Send the whole pipeline again. Two counters have now been raised twice. Repeat only the commands that you know did not run.
+
+## 26-locks
+
+locks-take = You play two applications, A and B. The lock is the key foo, on 7002. NX sets a key only if it doesn't exist, and PX gives it a lease, here one hour. A gets the lock, and B doesn't.
+locks-expire = Suppose that A pauses for longer than its lease. To save time, end the lease now. B gets the lock, and nothing tells A.
+locks-compare = A wakes up and releases its lock. This script deletes the key only if the value is still A. It answers 0, and B keeps the lock.
+locks-compare-commands = Newer servers don't need the script. Redis has DELEX since 8.4, and Valkey has DELIFEQ since 9.0. With IFEQ, B renews its lease only if it still holds the lock.
+locks-delete = Now let A release the lock with a plain DEL. That deletes B's lock.
+locks-redlock = Redlock sets the same key on several independent masters. That doesn't work in a cluster: the other masters redirect you to 7002.
+locks-token = A fencing token is a number that must rise with each new holder. Keep a counter for it in the slot of the lock. WAIT confirms that the replica, 7005, has the value 33.
+locks-break-link = Break the replication link: give 7005 a wrong password for its master, and close the connection. The first line lets 7005 take over, however long you take. Use these settings only in this exercise.
+locks-unconfirmed = A takes the lock and gets OK. WAIT answers 0, because no replica has the lock, but it doesn't undo the write. A ignores that answer, takes token 34 and starts to work.
+locks-kill = Kill 7002, and wait until 7005 has taken over.
+locks-two-holders = B asks for the lock and gets OK, although A's lease has not ended. Now both hold the lock. B even gets the same token, so fencing tokens must come from outside Redis.

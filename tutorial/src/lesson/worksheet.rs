@@ -12,10 +12,13 @@
 //! | `en text` | begins a step with inline text; rows for other languages may follow |
 //! | `$ command` | a line to type; a test runs each one against Slotscope and Redis |
 //! | `> output` | part of the command's output |
+//! | `@ redis-7.0 valkey-9.1 > output` | the same, on these servers only: see [`ServerVersion`] |
 //! | `= output` | output that lasts to the end of the sheet, and that no new cluster has: it proves the step to `slotscope verify` |
 //! | `& output` | output that lasts to the end and proves nothing: `verify` only reports its absence |
 //! | `? condition` | hidden; `verify` finds the next step with it (`native/src/commands/sheets/conditions.rs`) |
 //! | `with start` | includes `lessons/start.txt` |
+
+use serde::{Deserialize, Serialize};
 
 use crate::{
     Lang,
@@ -26,13 +29,77 @@ use crate::{
 
 static MESSAGES: Catalog = Catalog::new(&LOCALES, "worksheets");
 
+/// A server for which a worksheet can state its own output.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum ServerVersion {
+    /// `redis-7.0`
+    Redis7,
+    /// `redis-8.8`
+    Redis8,
+    /// `valkey-9.1`
+    Valkey9,
+    /// `slotscope`: our server, without `--like`.
+    Slotscope,
+}
+
+impl ServerVersion {
+    /// Every server that the tests run worksheets on.
+    pub const ALL: [Self; 4] = [Self::Redis7, Self::Redis8, Self::Valkey9, Self::Slotscope];
+
+    const fn title(self) -> &'static str {
+        match self {
+            Self::Redis7 => "Redis 7.0",
+            Self::Redis8 => "Redis 8.8",
+            Self::Valkey9 => "Valkey 9.1",
+            Self::Slotscope => "Slotscope",
+        }
+    }
+
+    fn parse(name: &str) -> Result<Self, WorksheetError> {
+        let has_name = |version: &Self| version.title().to_lowercase().replace(' ', "-") == name;
+        Self::ALL
+            .into_iter()
+            .find(has_name)
+            .ok_or_else(|| WorksheetError::UnknownVersion(name.into()))
+    }
+}
+
+/// What a command prints on some servers.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct VersionOutput {
+    /// The servers.
+    pub versions: Vec<ServerVersion>,
+    /// Text that the output must contain on them.
+    pub text: String,
+}
+
+impl CommandLine {
+    /// Text that the output must contain on this server; may be empty.
+    #[must_use]
+    pub fn output_on(&self, version: ServerVersion) -> &str {
+        let own = self.version_outputs.iter().find(|output| output.versions.contains(&version));
+        own.map_or(&self.expected_output, |output| &output.text)
+    }
+
+    /// The lines to show below the command, such as `OK` or `Redis 8.8, Valkey 9.1: OK`.
+    #[must_use]
+    pub fn shown_outputs(&self) -> Vec<String> {
+        let common = (!self.expected_output.is_empty()).then(|| self.expected_output.clone());
+        let labelled = self.version_outputs.iter().map(|output| {
+            let titles: Vec<_> = output.versions.iter().map(|version| version.title()).collect();
+            format!("{}: {}", titles.join(", "), output.text)
+        });
+        common.into_iter().chain(labelled).collect()
+    }
+}
+
 /// Why a row of a worksheet cannot be parsed.
 #[derive(Debug, PartialEq, Eq, thiserror::Error)]
 pub(crate) enum WorksheetError {
     #[error(
         "expected: step id | en words | the same behind the id of another language | $ command | \
          > what it shows | = what only this step leaves behind | & what is well again | \
-         ? how the step is known | with name"
+         @ servers > what it shows on them | ? how the step is known | with name"
     )]
     UnknownRow,
     #[error("locales/en/worksheets.ftl has no message `{0}`")]
@@ -43,6 +110,10 @@ pub(crate) enum WorksheetError {
     OutputWithoutCommand,
     #[error("only `redis-cli -p PORT` with a command that changes nothing can be asked again")]
     NotReadOnly,
+    #[error("`{0}` is not one of redis-7.0, redis-8.8, valkey-9.1 and slotscope")]
+    UnknownVersion(String),
+    #[error("this command already has an output for {0}")]
+    RepeatedVersion(&'static str),
 }
 
 /// Parses a worksheet whose `with` rows are already expanded. Malformed rows are skipped: they are
@@ -106,8 +177,13 @@ pub(crate) fn parse_row(
             step.commands.push(CommandLine {
                 command: rest.into(),
                 expected_output: String::new(),
+                version_outputs: Vec::new(),
                 proves: VerifyCondition::Nothing,
             });
+        }
+        "@" => {
+            let line = steps.last_mut().and_then(|step| step.commands.last_mut());
+            add_version_output(rest, line.ok_or(WorksheetError::OutputWithoutCommand)?)?;
         }
         ">" | "=" | "&" => {
             let line = steps.last_mut().and_then(|step| step.commands.last_mut());
@@ -124,6 +200,17 @@ pub(crate) fn parse_row(
         }
         _ => return Err(WorksheetError::UnknownRow),
     }
+    Ok(())
+}
+
+/// Parses the text after `@`.
+fn add_version_output(row: &str, line: &mut CommandLine) -> Result<(), WorksheetError> {
+    let (names, text) = row.split_once(" > ").ok_or(WorksheetError::UnknownRow)?;
+    let versions = names.split(' ').map(ServerVersion::parse).collect::<Result<Vec<_>, _>>()?;
+    if let Some(version) = versions.iter().find(|version| !line.output_on(**version).is_empty()) {
+        return Err(WorksheetError::RepeatedVersion(version.title()));
+    }
+    line.version_outputs.push(VersionOutput { versions, text: text.into() });
     Ok(())
 }
 
@@ -192,6 +279,22 @@ mod tests {
             "kill redis-cli -p 7002 ROLE",
         ] {
             assert_eq!(parse_read_only(line), None, "{line}");
+        }
+    }
+
+    #[test]
+    fn output_can_depend_on_the_server() {
+        let sheet = "en Ask.\n$ redis-cli X\n@ redis-7.0 slotscope > ERR\n@ redis-8.8 > 0\n";
+        let mut steps = steps(sheet, "en");
+        let line = &steps[0].commands[0];
+        assert_eq!(ServerVersion::ALL.map(|it| line.output_on(it)), ["ERR", "0", "", "ERR"]);
+        assert_eq!(line.shown_outputs(), ["Redis 7.0, Slotscope: ERR", "Redis 8.8: 0"]);
+        for (row, error) in [
+            ("@ redis-6 > 1", WorksheetError::UnknownVersion("redis-6".into())),
+            ("@ redis-8.8 > 1", WorksheetError::RepeatedVersion("Redis 8.8")),
+            ("@ valkey-9.1 1", WorksheetError::UnknownRow),
+        ] {
+            assert_eq!(parse_row(row, Lang::En, &mut steps), Err(error));
         }
     }
 

@@ -19,7 +19,10 @@ use anyhow::Context as _;
 use clap::Args;
 use slotscope_tutorial::{
     WorksheetStep, course,
-    lesson::embedded::{SHEETS, TITLES},
+    lesson::{
+        embedded::{SHEETS, TITLES},
+        worksheet::ServerVersion,
+    },
 };
 
 pub(crate) use self::verify::{VerifyArgs, run as verify};
@@ -182,8 +185,13 @@ fn print_step(n: usize, step: &WorksheetStep, syntax: Syntax) {
     print_line(&format!("\n{n:>2}  {}", step.text));
     for typed in &step.commands {
         print_line(&format!("    $ {}", syntax.line(&typed.command)));
-        if !typed.expected_output.is_empty() {
-            print_line(&format!("    → {}", typed.expected_output));
+        // An installed Redis or Valkey may be of any version, so its user sees all results.
+        let outputs = match syntax.programs {
+            Programs::Slotscope => vec![typed.output_on(ServerVersion::Slotscope).to_owned()],
+            Programs::Redis | Programs::Valkey => typed.shown_outputs(),
+        };
+        for output in outputs.iter().filter(|output| !output.is_empty()) {
+            print_line(&format!("    → {output}"));
         }
     }
 }
@@ -240,6 +248,15 @@ mod tests {
             assert!(en.iter().zip(&zh).all(|(en, zh)| en.text != zh.text), "lesson {}", sheet.id);
             let [en, zh] = [Lang::En, Lang::Zh].map(|lang| sheet.title(lang));
             assert!(!en.is_empty() && !zh.is_empty() && en != zh, "lesson {}", sheet.id);
+        }
+    }
+
+    #[test]
+    fn output_that_differs_is_stated_for_every_server() {
+        let steps = Sheet::all().flat_map(|sheet| worksheet::steps(sheet.text, "en"));
+        for line in steps.flat_map(|step| step.commands) {
+            let stated = ServerVersion::ALL.map(|version| !line.output_on(version).is_empty());
+            assert!(stated.iter().all(|it| *it == stated[0]), "{}", line.command);
         }
     }
 

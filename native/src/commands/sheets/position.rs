@@ -62,6 +62,9 @@ impl StudentSheet {
             for line in &mut step.commands {
                 line.command = ports.remap(&line.command);
                 line.expected_output = ports.remap(&line.expected_output);
+                for output in &mut line.version_outputs {
+                    output.text = ports.remap(&output.text);
+                }
             }
         }
         Self { ports, steps, conditions }
