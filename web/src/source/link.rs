@@ -10,18 +10,22 @@
 //! A branch is stored as the number of actions that it shares with the run, followed by its own
 //! actions.
 //!
-//! The first character is the version of this layout. Lengths are varints, so that a link that
-//! was cut short still yields its plan and its first actions.
+//! The first character is the version of this layout. Version 2 stores an `Operation` in place of
+//! each `Action`. It is written only if the run needs it, so that older pages open all other links.
+//!
+//! Lengths are varints, so that a link that was cut short still yields its plan and its first
+//! actions.
 
-use serde::{Deserialize, Serialize};
+use serde::{Deserialize, Serialize, de::DeserializeOwned};
 use slotscope_core::{
-    sim::{Action, HostIdx, Plan, TimedAction},
+    sim::{Action, Operation, Plan, TimedAction, TimedOperation},
     time::Instant,
 };
 
-use super::{base64, picture::Picture};
+use super::{app_counts::AppCounts, base64, picture::Picture};
 
-const VERSION: char = '1';
+const ACTIONS_VERSION: char = '1';
+const OPERATIONS_VERSION: char = '2';
 /// No run that a person made is longer than this; a longer text is not decoded.
 const TEXT_MAX: usize = 64 * 1024;
 /// The maximum number of nodes in a plan from a link.
@@ -35,7 +39,7 @@ pub struct Run {
     /// The initial cluster.
     pub plan: Plan,
     /// The actions.
-    pub journal: Vec<TimedAction>,
+    pub journal: Vec<TimedOperation>,
     /// The moment to show.
     pub at: Instant,
     /// The result of [`fingerprint`] at that moment. The earliest links lack it.
@@ -52,7 +56,7 @@ pub struct LinkedBranch {
     /// Its plan, if that differs from the run's.
     pub plan: Option<Plan>,
     /// All of its actions, including the shared ones.
-    pub journal: Vec<TimedAction>,
+    pub journal: Vec<TimedOperation>,
     /// The time at which it forked.
     pub forked_at: Instant,
     /// The moment at which it was left.
@@ -61,7 +65,7 @@ pub struct LinkedBranch {
 
 /// An encoded branch: its plan, the number of shared actions, its own actions, and the times at
 /// which it forked and was left.
-type EncodedBranch = (Option<Plan>, u32, Vec<TimedAction>, u64, u64);
+type EncodedBranch<Entry> = (Option<Plan>, u32, Vec<Entry>, u64, u64);
 
 /// The result of decoding a link.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -79,15 +83,30 @@ pub enum DecodedLink {
 /// Encodes a run.
 #[must_use]
 pub fn encode(run: &Run) -> String {
+    let mut entries = run.journal.iter().chain(run.branches.iter().flat_map(|it| &it.journal));
+    if entries.all(|entry| entry.operation.as_action().is_some()) {
+        encode_as(ACTIONS_VERSION, run, |journal| {
+            journal.iter().filter_map(TimedOperation::to_action).collect()
+        })
+    } else {
+        encode_as(OPERATIONS_VERSION, run, <[_]>::to_vec)
+    }
+}
+
+fn encode_as<Entry: Serialize>(
+    version: char,
+    run: &Run,
+    entries: fn(&[TimedOperation]) -> Vec<Entry>,
+) -> String {
     let mut body = Vec::new();
     put_section(&mut body, &run.plan);
     put_varint(&mut body, run.at.as_micros());
-    for action in &run.journal {
-        put_section(&mut body, action);
+    for entry in entries(&run.journal) {
+        put_section(&mut body, &entry);
     }
     for other in &run.branches {
         let shared = run.journal.iter().zip(&other.journal).take_while(|(a, b)| a == b).count();
-        let own = other.journal[shared..].to_vec();
+        let own = entries(&other.journal[shared..]);
         let shared = u32::try_from(shared).unwrap_or(0);
         let (forked_at, left_at) = (other.forked_at.as_micros(), other.left_at.as_micros());
         body.push(0);
@@ -95,7 +114,7 @@ pub fn encode(run: &Run) -> String {
     }
     let mut bytes = checksum(&body).to_be_bytes().to_vec();
     bytes.append(&mut body);
-    let mut text = String::from(VERSION);
+    let mut text = String::from(version);
     text.push_str(&base64::encode(&bytes));
     if let Some(seen) = run.fingerprint {
         text.push('.');
@@ -124,6 +143,8 @@ pub fn fingerprint(picture: &Picture) -> u32 {
     for app in &picture.ledgers {
         facts.extend([app.sent, app.acked, app.errors, app.lost]);
     }
+    let AppCounts { double_holders, stale_reads, missed_messages } = picture.app_counts;
+    facts.extend([double_holders, stale_reads, missed_messages].into_iter().flatten());
     checksum(&facts.into_iter().flat_map(u64::to_be_bytes).collect::<Vec<u8>>())
 }
 
@@ -132,14 +153,19 @@ pub fn fingerprint(picture: &Picture) -> u32 {
 pub fn decode(text: &str) -> DecodedLink {
     let mut chars = text.chars();
     match chars.next() {
-        Some(VERSION) => {}
-        Some(other) if other.is_ascii_alphanumeric() => return DecodedLink::OtherVersion(other),
-        Some(_) | None => return DecodedLink::Damaged,
+        Some(ACTIONS_VERSION) => decode_as::<TimedAction>(chars.as_str()),
+        Some(OPERATIONS_VERSION) => decode_as::<TimedOperation>(chars.as_str()),
+        Some(other) if other.is_ascii_alphanumeric() => DecodedLink::OtherVersion(other),
+        Some(_) | None => DecodedLink::Damaged,
     }
-    if text.len() > TEXT_MAX {
+}
+
+/// Decodes the text after the version.
+fn decode_as<Entry: DeserializeOwned + Into<TimedOperation>>(text: &str) -> DecodedLink {
+    if text.len() >= TEXT_MAX {
         return DecodedLink::Damaged;
     }
-    let (text, seen) = chars.as_str().split_once('.').unwrap_or((chars.as_str(), ""));
+    let (text, seen) = text.split_once('.').unwrap_or((text, ""));
     let seen = base64::decode_prefix(seen).0.try_into().ok().map(u32::from_be_bytes);
     let (bytes, clean) = base64::decode_prefix(text);
     let Some((sum, body)) = bytes.split_first_chunk::<4>() else { return DecodedLink::Damaged };
@@ -153,14 +179,14 @@ pub fn decode(text: &str) -> DecodedLink {
         is_complete = false;
         0
     });
-    let mut journal: Vec<TimedAction> = Vec::new();
+    let mut journal: Vec<TimedOperation> = Vec::new();
     while !rest.is_empty() && rest[0] != 0 {
         let last = journal.last().map_or(Instant::ZERO, |a| a.at);
-        match take_section::<TimedAction>(&mut rest) {
-            Some(action)
-                if action.at >= last && is_valid_action(&action, host_count(nodes, &journal)) =>
+        match take_section::<Entry>(&mut rest).map(Entry::into) {
+            Some(entry)
+                if entry.at >= last && is_valid(&entry.operation, host_count(nodes, &journal)) =>
             {
-                journal.push(action);
+                journal.push(entry);
             }
             Some(_) | None => {
                 is_complete = false;
@@ -172,7 +198,7 @@ pub fn decode(text: &str) -> DecodedLink {
     let mut others = Vec::new();
     while is_complete && !rest.is_empty() {
         rest = &rest[1..];
-        match take_section::<EncodedBranch>(&mut rest)
+        match take_section::<EncodedBranch<Entry>>(&mut rest)
             .and_then(|packed| decode_branch(&journal, packed, machines))
         {
             Some(other) => others.push(other),
@@ -192,14 +218,17 @@ pub fn decode(text: &str) -> DecodedLink {
 }
 
 /// The number of hosts after these actions.
-fn host_count(planned: usize, journal: &[TimedAction]) -> usize {
-    let added = journal.iter().filter(|entry| matches!(entry.action, Action::Add(_))).count();
+fn host_count(planned: usize, journal: &[TimedOperation]) -> usize {
+    let added = journal
+        .iter()
+        .filter(|entry| matches!(entry.operation, Operation::Action(Action::Add(_))))
+        .count();
     planned + added
 }
 
 fn decode_branch(
-    run: &[TimedAction],
-    packed: EncodedBranch,
+    run: &[TimedOperation],
+    packed: EncodedBranch<impl Into<TimedOperation>>,
     machines: usize,
 ) -> Option<LinkedBranch> {
     let (plan, shared, own, forked_at, left_at) = packed;
@@ -208,8 +237,9 @@ fn decode_branch(
     }
     let machines = plan.as_ref().map_or(machines, |plan| plan.nodes.len());
     let mut journal = run.get(..usize::try_from(shared).ok()?)?.to_vec();
-    let added = own.iter().filter(|entry| matches!(entry.action, Action::Add(_))).count();
-    let known = own.iter().all(|entry| is_valid_action(entry, machines + added));
+    let own: Vec<TimedOperation> = own.into_iter().map(Into::into).collect();
+    let machines = host_count(machines, &own);
+    let known = own.iter().all(|entry| is_valid(&entry.operation, machines));
     journal.extend(own);
     let in_order = journal.windows(2).all(|pair| pair[0].at <= pair[1].at);
     let end = journal.last().map_or(Instant::ZERO, |a| a.at).plus_ms(600_000);
@@ -235,39 +265,14 @@ fn is_valid_plan(plan: &Plan) -> bool {
         && plan.nodes.iter().all(|n| n.master.is_none_or(|m| known(m.0)))
 }
 
-fn is_valid_action(timed: &TimedAction, nodes: usize) -> bool {
-    let known = |h: &HostIdx| usize::from(h.0) < nodes;
-    match &timed.action {
-        Action::Kill(h)
-        | Action::Restart(h)
-        | Action::Freeze(h)
-        | Action::Thaw(h)
-        | Action::DiskFull(h, _)
-        | Action::ClockStep(h, _)
-        | Action::Command(h, _)
-        | Action::Move(_, h)
-        | Action::Remove(h)
-        | Action::Leave(h, _, _) => known(h),
-        Action::Cut(a, b)
-        | Action::Join(a, b)
-        | Action::Latency(a, b, _)
-        | Action::Loss(a, b, _) => known(a) && known(b),
-        Action::Partition(groups) => groups.iter().flatten().all(known),
-        Action::App(app) => app.client.every_us >= 1000 && app.client.keys > 0,
-        Action::AppWith(app, options) => {
-            app.client.every_us >= 1000 && app.client.keys > 0 && options.beside.iter().all(known)
+fn is_valid(operation: &Operation, nodes: usize) -> bool {
+    let is_within_limits = match operation.as_action() {
+        Some(Action::App(app) | Action::AppWith(app, _) | Action::PlainApp(app, _)) => {
+            app.client.every_us >= 1000 && app.client.keys > 0
         }
-        Action::PlainApp(app, seeds) => {
-            app.client.every_us >= 1000 && app.client.keys > 0 && seeds.iter().all(known)
-        }
-        Action::Heal
-        | Action::Fix
-        | Action::Add(_)
-        | Action::AppEnds(_)
-        | Action::Manage(_)
-        | Action::Type(_)
-        | Action::Interrupt => true,
-    }
+        _ => operation.validate().is_ok(),
+    };
+    is_within_limits && operation.hosts().iter().all(|host| usize::from(host.0) < nodes)
 }
 
 fn put_section<T: Serialize>(body: &mut Vec<u8>, value: &T) {
@@ -277,7 +282,7 @@ fn put_section<T: Serialize>(body: &mut Vec<u8>, value: &T) {
     body.extend_from_slice(&bytes);
 }
 
-fn take_section<T: for<'a> Deserialize<'a>>(rest: &mut &[u8]) -> Option<T> {
+fn take_section<T: DeserializeOwned>(rest: &mut &[u8]) -> Option<T> {
     let len = usize::try_from(take_varint(rest)?).ok()?;
     let (bytes, after) = rest.split_at_checked(len)?;
     let (value, left) = postcard::take_from_bytes(bytes).ok()?;
@@ -308,14 +313,14 @@ fn take_varint(rest: &mut &[u8]) -> Option<u64> {
 
 #[cfg(test)]
 mod tests {
-    use slotscope_core::sim::{NodePlan, Runs};
+    use slotscope_core::sim::{HostIdx, NodePlan, Runs, apps::AppOperation};
 
     use super::*;
 
     fn run() -> Run {
         let mut plan = Plan::cluster(42, 3, 1);
         plan.config.push(("cluster-require-full-coverage".into(), "no".into()));
-        let at = |ms, action| TimedAction { at: Instant::from_millis(ms), action };
+        let at = |ms, action| TimedOperation::new(Instant::from_millis(ms), action);
         Run {
             plan,
             journal: vec![
@@ -356,18 +361,57 @@ mod tests {
             k6AeY3fYFBeDGWwACBsCopQQBAgng6sMEBgECAAMFmN32BRY";
         let mut run = run();
         // This was the last variant of `Action`, so inserting one before it changes the encoding.
-        run.journal.push(TimedAction { at: run.at, action: Action::Interrupt });
+        run.journal.push(TimedOperation::new(run.at, Action::Interrupt));
         assert_eq!(encode(&run), LINK);
         assert_eq!(decode(LINK), DecodedLink::Complete(run.clone()));
         run.fingerprint = Some(7);
         assert_eq!(decode(&format!("{LINK}.AAAABw")), DecodedLink::Complete(run));
     }
 
+    /// The sample has every kind of operation, because links store the positions of their fields.
+    #[test]
+    fn a_link_of_the_second_version_opens() {
+        let (lines, link) = include_str!("link-version-2.txt").split_once("\n\n").unwrap();
+        let link: String = link.lines().collect();
+        let mut run = run();
+        for line in lines.lines() {
+            let args: Vec<&str> = line.split(' ').collect();
+            let operations = Operation::parse(&args, &[7000, 7001, 7002]).expect(line);
+            run.journal.extend(operations.into_iter().map(|it| TimedOperation::new(run.at, it)));
+        }
+        assert_eq!(encode(&run), link);
+        assert_eq!(decode(&link), DecodedLink::Complete(run));
+    }
+
+    #[test]
+    fn an_operation_is_validated_in_the_run_and_in_a_branch() {
+        for (operation, is_valid) in [
+            (AppOperation::Pause { app: "A".into(), ms: Some(1000) }, true),
+            (AppOperation::Pause { app: "A".into(), ms: Some(u64::MAX) }, false),
+            (AppOperation::Stop { app: "A".repeat(1000) }, false),
+            (AppOperation::Place { app: "A".into(), beside: HostIdx(6) }, false),
+        ] {
+            let (mut own, at) = (run(), run().at);
+            own.journal.push(TimedOperation::new(at, Operation::App(operation)));
+            let journal = own.journal.clone();
+            let branches = vec![LinkedBranch { plan: None, journal, forked_at: at, left_at: at }];
+            for linked in [own, Run { branches, ..run() }] {
+                let decoded = decode(&encode(&linked));
+                let expected = if is_valid {
+                    DecodedLink::Complete(linked)
+                } else {
+                    DecodedLink::Partial(run())
+                };
+                assert_eq!(decoded, expected);
+            }
+        }
+    }
+
     #[test]
     fn a_link_holds_other_branches() {
         let mut run = run();
         let mut journal = run.journal[..1].to_vec();
-        let add = TimedAction { at: Instant::from_millis(4000), action: Action::Add(7006) };
+        let add = TimedOperation::new(Instant::from_millis(4000), Action::Add(7006));
         journal.push(add);
         let at = Instant::from_millis;
         run.branches = vec![
