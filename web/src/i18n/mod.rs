@@ -8,6 +8,7 @@ use std::fmt;
 use fluent_bundle::{FluentArgs, FluentBundle, FluentResource, FluentValue};
 use unic_langid::LanguageIdentifier;
 
+pub mod applications;
 pub mod pasted_cluster;
 pub mod reason;
 

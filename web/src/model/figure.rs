@@ -16,7 +16,7 @@ impl Run {
     /// The figure that this run shows, unless the reader has changed the run.
     #[must_use]
     pub fn unchanged_figure(&self) -> Option<&AnswerRun> {
-        self.figure.as_deref().filter(|figure| self.sim.world().journal() == figure.journal)
+        self.figure.as_deref().filter(|figure| self.sim.world().operations() == figure.journal)
     }
 
     /// The end of the figure, if it is still ahead.

@@ -197,9 +197,9 @@ mod tests {
     fn undo_keeps_the_fault_scheduled() {
         let mut page = explained();
         page.update(Msg::Log(LogMsg::ReplayInLab));
-        let planned = page.run.sim.world().journal().to_vec();
+        let planned = page.run.sim.world().operations().to_vec();
         page.act(Action::Freeze(HostIdx(1)));
         assert!(page.run.branches.undo(&mut page.run.sim));
-        assert_eq!(page.run.sim.world().journal(), planned);
+        assert_eq!(page.run.sim.world().operations(), planned);
     }
 }

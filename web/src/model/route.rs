@@ -274,7 +274,7 @@ impl Page {
 
     pub(super) fn navigate(&mut self, route: Route) -> Vec<Cmd> {
         if self.route.is_lesson() {
-            self.run.scripted_actions = self.run.sim.world().journal().len();
+            self.run.scripted_actions = self.run.sim.world().operations().len();
         }
         if route == Route::Attach || self.route == Route::Attach {
             // The selection refers to a node of another cluster.

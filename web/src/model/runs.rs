@@ -141,7 +141,7 @@ impl Page {
         let (world, now) = (self.run.sim.world(), self.run.sim.now());
         let mut plan = world.plan().clone();
         plan.config.push(("slotscope-break".into(), guard.into()));
-        match Sim::replay(plan, world.journal(), now) {
+        match Sim::replay(plan, world.operations(), now) {
             Ok(sim) => Some(self.run.branches.add(sim, Instant::ZERO, now)),
             Err(error) => {
                 self.notice = Some(Notice::error(error));

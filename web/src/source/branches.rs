@@ -4,7 +4,7 @@
 //! it. An undo also starts a branch.
 
 use slotscope_core::{
-    sim::{Action, Change, HostIdx, Record, TimedAction, What},
+    sim::{Action, Change, HostIdx, Operation, Record, TimedOperation, What},
     time::Instant,
 };
 
@@ -58,23 +58,24 @@ pub struct Branches {
 
 impl Branches {
     /// Performs an action now. If the run has a known future, that is kept as a branch.
-    pub fn act(&mut self, sim: &mut Sim, action: Action) {
+    pub fn act(&mut self, sim: &mut Sim, operation: impl Into<Operation>) {
+        let operation = operation.into();
         // A read-only action does not fork.
-        if !action.is_mutating() {
-            return sim.query(action);
+        if !operation.is_mutating() {
+            return sim.query(operation);
         }
         if sim.has_future() && !sim.has_just_forked() {
             self.fork(sim, sim.end());
         }
         self.undone = None;
-        sim.act(action);
+        sim.act(operation);
     }
 
     /// Stores a copy of `sim` as an inactive branch, and starts a new current branch.
     fn fork(&mut self, sim: &Sim, left_at: Instant) {
         let forked_at = sim.now();
         self.last_id += 1;
-        let shared = sim.world().journal().partition_point(|entry| entry.at <= forked_at);
+        let shared = sim.world().operations().partition_point(|entry| entry.at <= forked_at);
         let here = Origin { shared, ..Origin::at(self.last_id, forked_at) };
         let origin = core::mem::replace(&mut self.current, here);
         self.keep(Branch { origin, sim: sim.clone(), left_at });
@@ -84,8 +85,8 @@ impl Branches {
     /// actions.
     pub fn set_aside(&mut self, old: Sim, known: usize) {
         let origin = core::mem::take(&mut self.current);
-        let journal = old.world().journal();
-        if journal.iter().skip(known).any(|entry| entry.action.is_mutating()) {
+        let journal = old.world().operations();
+        if journal.iter().skip(known).any(|entry| entry.operation.is_mutating()) {
             let left_at = old.now();
             self.keep(Branch { origin, sim: old, left_at });
         }
@@ -118,7 +119,9 @@ impl Branches {
 
     /// Forks just before the last change to the cluster, and drops that change.
     pub fn undo(&mut self, sim: &mut Sim) -> bool {
-        let Some(changed_at) = last_change(sim.world().journal(), sim.now()) else { return false };
+        let Some(changed_at) = last_change(sim.world().operations(), sim.now()) else {
+            return false;
+        };
         let undone_id = self.current.id;
         let left_at = sim.now();
         sim.seek(Instant::from_micros(changed_at.as_micros().saturating_sub(1)));
@@ -156,7 +159,7 @@ impl Branches {
     /// Whether there is a change to undo.
     #[must_use]
     pub fn can_undo(&self, sim: &Sim) -> bool {
-        last_change(sim.world().journal(), sim.now()).is_some()
+        last_change(sim.world().operations(), sim.now()).is_some()
     }
 
     /// All branches, including the current one, but not the one that a redo would restore.
@@ -180,7 +183,7 @@ impl Branches {
 /// The time at which two runs of one plan diverge.
 #[must_use]
 pub fn divergence_time(a: &Sim, b: &Sim) -> Instant {
-    let (a, b) = (a.world().journal(), b.world().journal());
+    let (a, b) = (a.world().operations(), b.world().operations());
     let shared = a.iter().zip(b).take_while(|(a, b)| a == b).count();
     let next = a.get(shared).into_iter().chain(b.get(shared));
     next.map(|entry| entry.at).min().unwrap_or_default()
@@ -231,9 +234,9 @@ pub fn first_difference<'h>(
 }
 
 /// The time of the last action that changed the cluster, up to `now`.
-fn last_change(journal: &[TimedAction], now: Instant) -> Option<Instant> {
+fn last_change(journal: &[TimedOperation], now: Instant) -> Option<Instant> {
     let past = &journal[..journal.partition_point(|entry| entry.at <= now)];
-    past.iter().rev().find(|entry| entry.action.is_mutating()).map(|entry| entry.at)
+    past.iter().rev().find(|entry| entry.operation.is_mutating()).map(|entry| entry.at)
 }
 
 #[cfg(test)]
@@ -284,9 +287,9 @@ mod tests {
         branches.act(&mut sim, command(&["GET", "hello"]));
         branches.act(&mut sim, command(&["CLUSTER", "NODES"]));
         assert!(branches.undo(&mut sim));
-        assert!(sim.world().journal().is_empty() && sim.now() < at(6000));
+        assert!(sim.world().operations().is_empty() && sim.now() < at(6000));
         assert!(!branches.can_undo(&sim));
         assert!(branches.redo(&mut sim));
-        assert_eq!((sim.now(), sim.world().journal().len()), (at(7000), 3));
+        assert_eq!((sim.now(), sim.world().operations().len()), (at(7000), 3));
     }
 }

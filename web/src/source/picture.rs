@@ -6,11 +6,11 @@ use slotscope_core::{
     id::NodeId,
     node::Snapshot,
     sentinel::SentinelView,
-    sim::{HostIdx, HostView, Invariant, Ledger, Plan, Terminal, World},
+    sim::{HostIdx, HostView, Invariant, Ledger, Plan, Terminal, World, apps::AppView},
     time::Instant,
 };
 
-use super::shard_letters::ShardLetters;
+use super::{app_counts::AppCounts, shard_letters::ShardLetters};
 
 /// Everything the screen shows of a world at one moment.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -35,6 +35,10 @@ pub struct Picture {
     pub is_persistent: bool,
     /// The applications' ledgers.
     pub ledgers: Vec<Ledger>,
+    /// The named applications.
+    pub applications: Vec<AppView>,
+    /// What went wrong for them.
+    pub app_counts: AppCounts,
     /// The groups of the network partition.
     pub partition: Vec<Vec<HostIdx>>,
     /// Single directions that are cut.
@@ -86,6 +90,8 @@ impl Picture {
             ids,
             all_ids: world.names().iter().map(|(id, host)| (*id, *host)).collect(),
             ledgers,
+            applications: world.applications(),
+            app_counts: AppCounts::from_world(world),
             next_event_at: world.next_event_at(),
             violations: world.violations().to_vec(),
             violated: Invariant::ALL

@@ -15,7 +15,7 @@ use super::{
     versions,
 };
 use crate::{
-    i18n::{Script, format_seconds, reason},
+    i18n::{Script, applications, format_seconds, reason},
     model::{Judgement, Msg, Run},
     source::{
         branches::{divergence_time, first_difference},
@@ -181,14 +181,15 @@ fn describe_divergence(left: ViewContext<'_>, right: ViewContext<'_>) -> String 
     // The same action at a different time does not count as a difference.
     let unique_action = |side: ViewContext<'_>, other: ViewContext<'_>| {
         let actions = |s: ViewContext<'_>| {
-            let all = s.run.sim.world().journal().to_vec().into_iter();
+            let all = s.run.sim.world().operations().to_vec().into_iter();
             let upto = all.filter(move |one| one.at >= since && one.at <= now);
-            upto.filter(|one| one.action.is_mutating()).collect::<Vec<_>>()
+            upto.filter(|one| one.operation.is_mutating()).collect::<Vec<_>>()
         };
         let theirs = actions(other);
-        let only =
-            actions(side).into_iter().find(|one| theirs.iter().all(|b| b.action != one.action))?;
-        Some((only.at, reason::describe_action(w, &side.run.picture, &only.action)))
+        let only = actions(side)
+            .into_iter()
+            .find(|one| theirs.iter().all(|b| b.operation != one.operation))?;
+        Some((only.at, applications::describe_operation(w, &side.run.picture, &only.operation)))
     };
     let action = unique_action(left, right).into_iter().chain(unique_action(right, left)).min();
     if let Some((at, what)) = action {

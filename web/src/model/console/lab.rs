@@ -81,9 +81,10 @@ impl Page {
         let (start, result) = execute(&mut self.console.lab_shell, &self.run);
         for entry in &result.actions {
             self.run.sim.seek(entry.at);
-            self.run.act(vec![entry.action.clone()]);
+            self.run.act(vec![entry.operation.clone()]);
             self.playback.playing |=
-                matches!(entry.action, Action::Manage(_)) && result.until == start.0;
+                matches!(entry.operation.as_action(), None | Some(Action::Manage(_)))
+                    && result.until == start.0;
         }
         if result.until > start.0 {
             self.run.sim.seek(result.until);

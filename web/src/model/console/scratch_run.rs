@@ -1,7 +1,7 @@
 //! Lines on a lesson screen without a task run on a copy of the cluster, so that the story stays true.
 
 use slotscope_core::{
-    sim::{TimedAction, World},
+    sim::{TimedOperation, World},
     time::Instant,
 };
 use slotscope_tutorial::{Lang, LineRequest, TypedLine};
@@ -18,7 +18,7 @@ pub(super) struct ScratchRun {
 
 impl ScratchRun {
     pub(super) fn new(stop: usize, world: &World) -> Self {
-        let past = world.journal().iter().filter(|entry| entry.at <= world.now());
+        let past = world.operations().iter().filter(|entry| entry.at <= world.now());
         let next = LineRequest {
             line: String::new(),
             lang: String::new(),
@@ -39,7 +39,9 @@ impl ScratchRun {
         let start_us = self.next.at.as_micros();
         let after = |us| Instant::from_micros(start_us + us);
         let actions = typed.actions.into_iter();
-        self.next.journal.extend(actions.map(|(us, action)| TimedAction { at: after(us), action }));
+        self.next
+            .journal
+            .extend(actions.map(|(us, action)| TimedOperation::new(after(us), action)));
         (self.next.at, self.next.is_first) = (after(typed.duration_us).plus_ms(1), false);
         // Every change takes time.
         typed.duration_us > 0 && !core::mem::replace(&mut self.is_changed, true)

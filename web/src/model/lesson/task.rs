@@ -35,7 +35,7 @@ impl LessonState {
     pub(super) fn judge_free_play(&mut self, world: &World) {
         let Some((player, stop)) = self.player.as_ref().zip(self.stop()) else { return };
         let interval = world.now().as_millis() / VERDICT_INTERVAL_MS;
-        let made_for = (interval, world.journal().len(), player.ticks().len());
+        let made_for = (interval, world.operations().len(), player.ticks().len());
         if self.live_verdict.as_ref().is_some_and(|live| live.made_for == made_for) {
             return;
         }

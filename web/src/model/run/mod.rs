@@ -15,7 +15,7 @@ pub use judgement::Judgement;
 use std::collections::BTreeMap;
 
 use slotscope_core::{
-    sim::{Action, HostIdx},
+    sim::{self, Action, HostIdx},
     time::Instant,
 };
 use slotscope_tutorial::{Situation, diagnose::incident::Fact};
@@ -126,7 +126,7 @@ impl Run {
                 &Frame::default(),
                 &Staging::default(),
             ),
-            scripted_actions: sim.world().journal().len(),
+            scripted_actions: sim.world().operations().len(),
             seen_seq: sim.world().next_seq(),
             sim,
             picture,
@@ -260,15 +260,15 @@ impl Run {
     }
 
     /// Applies actions at the current time.
-    pub(super) fn act(&mut self, actions: Vec<Action>) {
+    pub(super) fn act(&mut self, operations: Vec<impl Into<sim::Operation>>) {
         self.next_press = None;
         self.retried_loss = self.question.filter(|card| matches!(card, WhyQuestion::LostWrite(..)));
         let now = self.sim.now();
         self.clicker_stops.retain(|stop| *stop <= now);
         self.invalidate_card();
-        for action in actions {
-            self.act_on_twin(&action);
-            self.branches.act(&mut self.sim, action);
+        for operation in operations.into_iter().map(Into::into) {
+            self.act_on_twin(&operation);
+            self.branches.act(&mut self.sim, operation);
         }
     }
 

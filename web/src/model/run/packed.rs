@@ -19,7 +19,7 @@ impl Run {
     pub fn shared_branches(&self, scope: ShareScope) -> Vec<LinkedBranch> {
         let future = |sim: &Sim, origin: &Origin, left_at| LinkedBranch {
             plan: Some(sim.world().plan()).filter(|own| *own != self.sim.world().plan()).cloned(),
-            journal: sim.world().journal().to_vec(),
+            journal: sim.world().operations().to_vec(),
             forked_at: origin.forked_at,
             left_at,
         };
@@ -42,7 +42,7 @@ impl Run {
         let world = self.sim.world();
         link::encode(&link::Run {
             plan: world.plan().clone(),
-            journal: world.journal().to_vec(),
+            journal: world.operations().to_vec(),
             at: self.sim.now(),
             fingerprint: Some(link::fingerprint(&Picture::from_world(world))),
             branches: self.shared_branches(scope),

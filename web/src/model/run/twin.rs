@@ -3,7 +3,7 @@
 //! A twin differs only in one line of the plan. So it is not a branch that the reader can switch
 //! to, and it is rebuilt whenever the run changes by more than a new action.
 
-use slotscope_core::{config::Version, sim::Action};
+use slotscope_core::{config::Version, sim::Operation};
 
 use super::{ComparedRun, Run};
 use crate::{
@@ -61,7 +61,7 @@ impl Run {
     /// Whether `other` differs from this run only in its version.
     pub(super) fn is_twin(&self, other: &Sim) -> bool {
         let (own, other) = (self.sim.world(), other.world());
-        own.journal() == other.journal()
+        own.operations() == other.operations()
             && with_version(other.plan().clone(), self.version()) == *own.plan()
     }
 
@@ -71,14 +71,14 @@ impl Run {
     }
 
     /// Applies an action to the twin, at this run's time.
-    pub(super) fn act_on_twin(&mut self, action: &Action) {
+    pub(super) fn act_on_twin(&mut self, operation: &Operation) {
         let now = self.sim.now();
         let Some(twin) = self.twin_mut() else { return };
         twin.sim.seek(now);
-        if action.is_mutating() {
-            twin.sim.act(action.clone());
+        if operation.is_mutating() {
+            twin.sim.act(operation.clone());
         } else {
-            twin.sim.query(action.clone());
+            twin.sim.query(operation.clone());
         }
     }
 

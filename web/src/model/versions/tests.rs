@@ -36,7 +36,7 @@ fn wait(page: &mut Page, ms: u64) {
 
 /// Each side must equal a fresh replay of the left side's actions under its own version.
 fn assert_in_step(page: &Page) {
-    let journal = page.run.sim.world().journal();
+    let journal = page.run.sim.world().operations();
     for run in [&page.run, page.run.twin().unwrap()] {
         let alone =
             Sim::replay(with_version(lab_plan(42), run.version()), journal, page.now()).unwrap();
@@ -159,7 +159,7 @@ fn situations_about_versions_open_side_by_side_and_stop_at_their_end() {
         (sides(&page), page.playback.playing),
         ((plan_version(&situation.plan), other), false)
     );
-    assert_eq!(page.run.twin().unwrap().sim.world().journal(), situation.journal);
+    assert_eq!(page.run.twin().unwrap().sim.world().operations(), situation.journal);
     page.update(Msg::Clock(ClockMsg::TogglePlay));
     assert_eq!(page.playback.until, Some(situation.ends_at));
     page.update(Msg::CompareBranch(None));

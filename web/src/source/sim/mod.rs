@@ -6,11 +6,13 @@ pub use annotation::{Annotation, AnnotationKind};
 
 use slotscope_core::{
     config::Version,
-    sim::{Action, Change, NetPlan, Plan, RunEnd, TimedAction, World},
+    sim::{Change, EventRecord, NetPlan, Operation, Plan, RunEnd, TimedOperation, World},
     time::Instant,
 };
 
-use super::{history::History, picture::Picture, shard_letters::ShardLetters};
+use super::{
+    history::History, notable_events::NotableEvents, picture::Picture, shard_letters::ShardLetters,
+};
 
 /// The number of events between two checks of the time budget: some tens of microseconds of work.
 const EVENTS_PER_SLICE: u32 = 256;
@@ -26,11 +28,12 @@ const LOOK_AHEAD_MS: u64 = 60_000;
 pub struct Sim {
     world: World,
     history: History,
+    events: NotableEvents,
     letters: ShardLetters,
     /// The furthest time that this branch has reached.
     reached: Instant,
     /// The scheduled actions that still happen if the user acts before them.
-    pinned: Vec<TimedAction>,
+    pinned: Vec<TimedOperation>,
     annotations: Vec<Annotation>,
 }
 
@@ -92,8 +95,8 @@ impl Sim {
     ///
     /// # Errors
     /// As [`World::new`].
-    pub fn replay(plan: Plan, journal: &[TimedAction], at: Instant) -> Result<Self, StartError> {
-        World::replay(plan, journal, at).map(Self::from_world).map_err(StartError)
+    pub fn replay(plan: Plan, journal: &[TimedOperation], at: Instant) -> Result<Self, StartError> {
+        World::replay_operations(plan, journal, at).map(Self::from_world).map_err(StartError)
     }
 
     /// Replays the same actions, including scheduled ones, to the same time under another version.
@@ -102,7 +105,7 @@ impl Sim {
     /// As [`World::new`].
     pub fn with_version(&self, version: Version) -> Result<Self, StartError> {
         let plan = with_version(self.world.plan().clone(), version);
-        let mut sim = Self::replay(plan, self.world.journal(), Instant::ZERO)?;
+        let mut sim = Self::replay(plan, self.world.operations(), Instant::ZERO)?;
         sim.pinned.clone_from(&self.pinned);
         // Keep the length of the timeline.
         sim.seek(self.reached);
@@ -115,8 +118,15 @@ impl Sim {
     pub fn from_world(world: World) -> Self {
         let letters = ShardLetters::from_plan(world.plan());
         let (history, reached) = (History::default(), Instant::ZERO);
-        let mut sim =
-            Self { world, history, letters, reached, pinned: Vec::new(), annotations: Vec::new() };
+        let mut sim = Self {
+            world,
+            history,
+            events: NotableEvents::default(),
+            letters,
+            reached,
+            pinned: Vec::new(),
+            annotations: Vec::new(),
+        };
         sim.collect_records();
         sim
     }
@@ -133,6 +143,12 @@ impl Sim {
         &self.history
     }
 
+    /// The notable events of applications and resyncs up to the present, oldest first.
+    #[must_use]
+    pub fn notable_events(&self) -> &[EventRecord] {
+        self.events.before(self.world.next_seq())
+    }
+
     /// World time.
     #[must_use]
     pub fn now(&self) -> Instant {
@@ -142,7 +158,7 @@ impl Sim {
     /// The latest moment that is known: the present, or what lies ahead after a step back.
     #[must_use]
     pub fn end(&self) -> Instant {
-        let planned = self.world.journal().last().map_or(Instant::ZERO, |a| a.at);
+        let planned = self.world.operations().last().map_or(Instant::ZERO, |a| a.at);
         self.reached.max(planned)
     }
 
@@ -223,10 +239,10 @@ impl Sim {
     }
 
     /// Performs an action now, and drops the known future except for pinned actions.
-    pub fn act(&mut self, action: Action) {
+    pub fn act(&mut self, operation: impl Into<Operation>) {
         let mut upcoming = self.scheduled();
         upcoming.retain(|entry| self.pinned.contains(entry));
-        self.act_before(action, &upcoming);
+        self.act_before(operation.into(), &upcoming);
     }
 
     /// Pins the scheduled actions, so that they survive earlier actions of the user.
@@ -239,27 +255,28 @@ impl Sim {
     #[must_use]
     pub fn has_just_forked(&self) -> bool {
         let now = self.now();
-        let mut since = self.world.journal().iter().filter(|entry| entry.at >= now);
-        let is_new = |entry: &TimedAction| entry.at == now && entry.action.is_mutating();
+        let mut since = self.world.operations().iter().filter(|entry| entry.at >= now);
+        let is_new = |entry: &TimedOperation| entry.at == now && entry.operation.is_mutating();
         self.reached <= now
             && since.clone().any(|entry| is_new(entry) && !self.pinned.contains(entry))
             && since.all(|entry| entry.at == now || self.pinned.contains(entry))
     }
 
-    fn scheduled(&self) -> Vec<TimedAction> {
-        self.world.journal().iter().filter(|entry| entry.at > self.now()).cloned().collect()
+    fn scheduled(&self) -> Vec<TimedOperation> {
+        self.world.operations().iter().filter(|entry| entry.at > self.now()).cloned().collect()
     }
 
-    fn act_before(&mut self, action: Action, upcoming: &[TimedAction]) {
+    fn act_before(&mut self, operation: Operation, upcoming: &[TimedOperation]) {
         self.truncate_history();
-        self.world.act(action);
-        self.world.expect(upcoming);
+        // Forms and the terminal have already reported an invalid operation, which changes nothing.
+        drop(self.world.apply(operation));
+        self.world.schedule(upcoming);
         self.collect_records();
     }
 
     /// Performs a read-only action now, and keeps all scheduled actions.
-    pub fn query(&mut self, action: Action) {
-        self.act_before(action, &self.scheduled());
+    pub fn query(&mut self, operation: impl Into<Operation>) {
+        self.act_before(operation.into(), &self.scheduled());
     }
 
     /// Applies a counterfactual change, and rewinds to just before it.
@@ -281,16 +298,16 @@ impl Sim {
         let mut upcoming = self.scheduled();
         let next = upcoming.first().map(|entry| entry.at);
         upcoming.retain(|entry| Some(entry.at) != next && self.pinned.contains(entry));
-        self.world.expect(&upcoming);
+        self.world.schedule(&upcoming);
     }
 
     /// The first change to the cluster since a time, ignoring the first `skip` actions.
     #[must_use]
-    pub fn first_change_since(&self, since: Instant, skip: usize) -> Option<&Action> {
-        let journal = self.world.journal();
+    pub fn first_change_since(&self, since: Instant, skip: usize) -> Option<&Operation> {
+        let journal = self.world.operations();
         let first = journal.partition_point(|entry| entry.at < since).max(skip);
         let later = journal.get(first..).unwrap_or_default();
-        later.iter().map(|entry| &entry.action).find(|action| action.is_mutating())
+        later.iter().map(|entry| &entry.operation).find(|it| it.is_mutating())
     }
 
     /// The notes of the terminal, oldest first.
@@ -320,6 +337,7 @@ impl Sim {
     fn truncate_history(&mut self) {
         let (now, seq) = self.position();
         self.history.truncate(seq, now);
+        self.events.truncate(seq);
         self.annotations.retain(|note| note.at <= now && note.records.end <= seq);
         self.reached = now;
     }
@@ -334,6 +352,7 @@ impl Sim {
             })
         };
         self.history.extend(self.world.records(from), is_voter);
+        self.events.collect(&self.world);
         self.reached = self.reached.max(self.world.now());
     }
 }

@@ -4,7 +4,7 @@ use slotscope_core::{sim::Plan, time::Instant};
 use yew::prelude::*;
 
 use crate::{
-    i18n::{format_seconds, reason},
+    i18n::{applications, format_seconds, reason},
     model::Msg,
     source::{
         branches::Origin,
@@ -138,7 +138,9 @@ fn describe_branch(
     let without = origin.omitted.as_ref();
     let without = without.map(|action| t!(cx.messages, "future-without", what = describe(action)));
     let forked_at = origin.forked_at;
-    let action = without.or_else(|| sim.first_change_since(forked_at, origin.shared).map(describe));
+    let first = sim.first_change_since(forked_at, origin.shared);
+    let action = without
+        .or_else(|| first.map(|it| applications::describe_operation(cx.messages, &picture, it)));
     let masters = sim.world().plan().nodes.iter().filter(|node| !node.slots.is_empty()).count();
     let w = cx.messages;
     let size = (sized && masters > 0).then(|| t!(w, "future-size", n = masters));
