@@ -1,11 +1,11 @@
 //! The actions of the Lab, and the forms of those that need parameters.
 
-use slotscope_core::sim::{Action, AppPlan, ClientPlan, HostIdx, NodePlan, pasted};
+use slotscope_core::sim::{Action, AppPlan, ClientPlan, HostIdx, NodePlan, Plan, pasted};
 
 use super::{
     Page, Run,
     addresses::Addresses,
-    lab::{Goal, LabAction, Problem, Step},
+    lab::{AppForm, Goal, LabAction, Problem, Step},
 };
 use crate::{scene::Role, source::picture::Picture};
 
@@ -19,7 +19,7 @@ pub enum ActionGroup {
     Cluster,
     /// Network faults.
     Network,
-    /// Applications that write.
+    /// Applications.
     Apps,
     /// Directives and safety rules.
     Settings,
@@ -82,6 +82,8 @@ pub enum FormKind {
     PastedMachine,
     /// Start another application.
     App,
+    /// Start named applications, or limit replication.
+    Named(AppForm),
     /// Change the directive with this index in [`SETTINGS`].
     Setting(usize),
     /// Disable a safety rule.
@@ -106,6 +108,7 @@ impl FormKind {
             Self::Machine => "machine",
             Self::PastedMachine => "own-machine",
             Self::App => "program",
+            Self::Named(form) => form.id(),
             Self::Setting(_) => "setting",
             Self::DisableRule => "rule",
         }
@@ -151,6 +154,8 @@ pub struct Form {
 pub enum Outcome {
     /// Take these steps.
     Steps(Vec<Step>),
+    /// Start a run with this plan, and take these steps in it.
+    StepsInNewRun(Plan, Vec<Step>),
     /// Start a new cluster: the number of masters, and of replicas per master.
     NewCluster(u16, u16),
     /// Start a new cluster with these nodes.
@@ -227,6 +232,7 @@ impl Form {
                 let old = replica.and_then(|at| page.run.scene.node(at)?.master);
                 vec![port(replica), port(other(old.or(replica), Some(Role::Voter)))]
             }
+            FormKind::Named(form) => form.fields().iter().map(|it| it.1.into()).collect(),
             FormKind::Size => vec!["3".into(), "1".into()],
             FormKind::PastedCluster => vec![page.pasted_nodes.clone()],
             FormKind::DisableRule => vec!["no-quorum".into()],
@@ -241,13 +247,7 @@ impl Form {
             FormKind::App => vec!["100".into(), KEYS[0].into(), WAITS[1].into()],
             FormKind::Setting(at) => {
                 let name = SETTINGS[at.min(SETTINGS.len() - 1)].0;
-                let value = match page.run.setting(name).as_str() {
-                    "yes" => "no",
-                    "no" => "yes",
-                    number => number,
-                }
-                .to_owned();
-                vec![value, SCOPES[0].into()]
+                vec![suggested_value(page.run.setting(name)), SCOPES[0].into()]
             }
         };
         Self { kind: asks, values }
@@ -280,6 +280,7 @@ impl Form {
             FormKind::RemoveNode => vec![all(), with(&[Role::Voter])],
             FormKind::Replicate => vec![all(), with(&[Role::Voter])],
             FormKind::Size => vec![FormField::Number(1, 50), FormField::Number(0, 3)],
+            FormKind::Named(form) => form.fields().into_iter().map(|(field, _)| field).collect(),
             FormKind::PastedCluster => Vec::new(),
             FormKind::DisableRule => vec![FormField::Rule],
             FormKind::PastedMachine => vec![FormField::Machine],
@@ -321,6 +322,7 @@ impl Form {
         };
         let apply = |action| vec![Step::Apply(vec![action])];
         Ok(Outcome::Steps(match self.kind {
+            FormKind::Named(form) => return form.outcome(&self.values, run),
             FormKind::Size => return Ok(Outcome::NewCluster(number(0)?, number(1)?)),
             FormKind::PastedCluster => {
                 return parse_pasted_nodes(self.text(0))
@@ -394,6 +396,15 @@ impl Form {
     fn host(&self, page: &Page, at: usize) -> Result<HostIdx, Problem> {
         let port = self.text(at).parse().ok();
         port.and_then(|port| page.run.picture.by_port(port)).ok_or(Problem::NoServer)
+    }
+}
+
+/// The opposite of a switch, or the current number.
+fn suggested_value(current: String) -> String {
+    match current.as_str() {
+        "yes" => "no".into(),
+        "no" => "yes".into(),
+        _ => current,
     }
 }
 

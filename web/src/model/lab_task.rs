@@ -106,6 +106,8 @@ mod tests {
         ),
         ("19", &["kill 7001"]),
         ("20", &["form"]),
+        ("24", &["redis-cli -p 7002 CONFIG SET client-output-buffer-limit \"replica 1mb 0 0\""]),
+        ("26", &["pause A"]),
     ];
 
     fn open_lab_task(id: &str) -> Page {

@@ -54,9 +54,12 @@ pub use iframe::{
     Direction, DrillScreenState, FrameEvent, FrameMode, FrameRequest, FrameState, LessonQuestion,
     LessonScreenState, LineCost,
 };
-pub use lab::{LabAction, LabControls, LabMsg, Menu, Operation, PANEL_ID, Phase, Problem, Section};
+pub use lab::{
+    AppControl, AppForm, LabAction, LabControls, LabMsg, Menu, Operation, PANEL_ID, Phase, Problem,
+    Section,
+};
 pub use lab_actions::{
-    ActionGroup, Form, FormField, FormKind, SETTINGS, default_setting, has_no_peers,
+    ActionGroup, Form, FormField, FormKind, Outcome, SETTINGS, default_setting, has_no_peers,
     pasted_machines,
 };
 pub use lab_task::LabTask;

@@ -180,7 +180,8 @@ impl Page {
         let run = &mut self.run;
         run.save_card();
         // The steps of one operation are undone together.
-        let last_change = run.sim.world().journal().iter().rfind(|it| it.action.is_mutating());
+        let last_change =
+            run.sim.world().operations().iter().rfind(|it| it.operation.is_mutating());
         if let [.., operation] = run.operations.as_slice()
             && let Some((first, last)) = operation.acted
             && first < last.min(run.sim.now())
@@ -229,6 +230,10 @@ impl Page {
         self.lab.focus_panel();
         let steps = match outcome {
             Outcome::Steps(steps) => steps,
+            Outcome::StepsInNewRun(plan, steps) => {
+                self.start_chosen_run(plan);
+                steps
+            }
             Outcome::NewCluster(masters, replicas) => {
                 return self.start_sized_run(masters, replicas);
             }
@@ -242,6 +247,10 @@ impl Page {
                 Vec::new()
             }
         };
+        // The menu would cover the servers and the new figure.
+        if matches!(kind, FormKind::Named(_)) && !self.settings.narrow {
+            (self.lab.menu, self.lab.is_panel_in_menu) = (None, false);
+        }
         if let FormKind::Setting(at) = kind {
             values.extend(SETTINGS.get(at).map(|(name, _)| (*name).to_owned()));
         }

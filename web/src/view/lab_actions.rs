@@ -17,8 +17,11 @@ use crate::{
 pub(super) fn basic_action_panel(cx: ViewContext<'_>) -> Html {
     let w = cx.messages;
     let [kill_or_restart, ..] = actions::main_actions(cx);
-    let others = [QuickAction::Freeze, QuickAction::Link, QuickAction::Partition]
+    let is_network_only = cx.page.lesson.screen().is_some_and(|it| it.plan.is_network_only);
+    let others = (!is_network_only)
+        .then_some(QuickAction::Freeze)
         .into_iter()
+        .chain([QuickAction::Link, QuickAction::Partition])
         .chain(cx.run.has_network_fault().then_some(QuickAction::Heal))
         .chain(actions::is_disk_full(cx).then_some(QuickAction::FreeDisk));
     // Always show this line, so that selecting a node does not shift the buttons.
@@ -36,7 +39,7 @@ pub(super) fn basic_action_panel(cx: ViewContext<'_>) -> Html {
                 </button>
             </p>
             <div class="lab-actions" id="lab-actions" tabindex="-1">
-                { actions::button(cx, kill_or_restart) }
+                if !is_network_only { { actions::button(cx, kill_or_restart) } }
                 { for others.map(|action| actions::button(cx, LabAction::Quick(action))) }
             </div>
             { for panel::panel(cx) }

@@ -1,10 +1,12 @@
 //! The controls of the Lab: which menu and section are open, and what a pressed button does.
 
+mod applications;
 mod network;
 mod operation;
 mod plans;
 mod problem;
 
+pub use applications::{AppControl, AppForm};
 pub(super) use operation::{Goal, Step};
 pub use operation::{Operation, Phase};
 pub use problem::Problem;
@@ -90,6 +92,8 @@ pub enum LabMsg {
     ToggleAppSide,
     /// Start a cluster with this many masters, and a replica for each.
     NewCluster(u16),
+    /// Pause, resume or stop the named application with this index.
+    ControlApp(usize, AppControl),
 }
 
 /// The state of the controls.
@@ -176,6 +180,7 @@ impl Page {
                 self.run.question = None;
                 self.lab.focus_actions();
             }
+            LabMsg::ControlApp(index, control) => self.control_application(index, control),
             LabMsg::ToggleAppSide => self.lab.cuts_off_apps ^= true,
             LabMsg::NewCluster(masters) => self.start_sized_run(masters, 1),
         }

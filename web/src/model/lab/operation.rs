@@ -4,7 +4,7 @@
 //! servers. Each step enters the journal as an ordinary action, so links replay it as usual.
 
 use slotscope_core::{
-    sim::{Action, HostIdx, Record, What},
+    sim::{self, Action, Event, HostIdx, Record, What},
     time::Instant,
 };
 
@@ -24,6 +24,8 @@ const WAIT_MS: u64 = 15_000;
 pub enum Step {
     /// Applies these actions at the same instant, and waits for the replies to commands.
     Apply(Vec<Action>),
+    /// Applies these operations on named applications or on replication.
+    Operate(Vec<sim::Operation>),
     /// Runs `redis-cli --cluster`. It rejects a cluster whose servers disagree, so this waits first.
     Manage(Vec<String>),
     /// Waits for a state of the cluster.
@@ -88,7 +90,7 @@ impl Step {
         match self {
             Self::Apply(actions) => actions.clone(),
             Self::Manage(args) => vec![Action::Manage(args.clone())],
-            Self::Await(_) => Vec::new(),
+            Self::Operate(_) | Self::Await(_) => Vec::new(),
         }
     }
 
@@ -105,6 +107,7 @@ impl Step {
     /// `None` while the step is still running.
     fn result(&self, run: &Run, since: Instant) -> Option<Result<(), Problem>> {
         let (is_reached, problem) = match self {
+            Self::Operate(operations) => return Some(check_refusals(run, operations)),
             Self::Manage(_) => return manager_result(self.records(run, since)),
             Self::Apply(actions) => {
                 let commands =
@@ -279,7 +282,11 @@ impl Page {
                 {
                     return;
                 }
-                if !matches!(step, Step::Await(_)) {
+                if let Step::Operate(operations) = &step {
+                    self.run.act(operations.clone());
+                    self.playback.playing = true;
+                    self.refresh();
+                } else if !matches!(step, Step::Await(_)) {
                     self.run.sim.label_next_actions(&format!("action-{}", operation.name));
                     self.act_all(step.actions());
                     let first = operation.acted.map_or(self.now(), |(first, _)| first);
@@ -301,6 +308,16 @@ impl Page {
             (operation.since, operation.is_applied) = (self.now(), false);
         }
     }
+}
+
+/// Fails if one of the operations that were just applied had no effect.
+fn check_refusals(run: &Run, operations: &[sim::Operation]) -> Result<(), Problem> {
+    let is_first =
+        |event: &Event| matches!(event, Event::Applied(it) if Some(it) == operations.first());
+    let newest_first = run.sim.world().events(0).iter().rev().map(|record| &record.event);
+    let refusal =
+        newest_first.take_while(|event| !is_first(event)).find(|event| event.is_refusal());
+    refusal.map_or(Ok(()), |event| Err(Problem::Refused(Box::new(event.clone()))))
 }
 
 fn manager_result(records: &[Record]) -> Option<Result<(), Problem>> {

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use slotscope_core::sim::{HostIdx, Terminal};
+use slotscope_core::sim::{Event, HostIdx, OperationError, Terminal};
 
 use super::{LabAction, Operation};
 use crate::{
@@ -40,6 +40,8 @@ pub enum Problem {
     SplitBrain,
     /// No server owns slots.
     NoCluster,
+    /// The servers do not run in cluster mode.
+    NotClusterMode,
     /// There are too few servers to create a cluster.
     TooFewServers,
     /// No replica is running.
@@ -58,6 +60,10 @@ pub enum Problem {
     PortTaken,
     /// A number is outside these inclusive limits.
     OutOfRange(u32, u32),
+    /// The simulator does not accept an operation.
+    Invalid(OperationError),
+    /// An operation had no effect, as this event says.
+    Refused(Box<Event>),
     /// The text of a form cannot be parsed.
     Unreadable,
     /// A server did not answer in time.
@@ -81,6 +87,12 @@ impl Run {
         };
         let (picture, nodes) = (&self.picture, &self.scene.nodes);
         match action {
+            Quick(Q::Create | Q::AddShard | Q::Rebalance | Q::Join)
+            | Form(F::Reshard | F::AddNode | F::RemoveNode | F::Replicate | F::App)
+                if self.has_only_independent_servers() =>
+            {
+                Some(Problem::NotClusterMode)
+            }
             Quick(Q::Kill | Q::Freeze) => host.filter(|it| !picture.is_up(*it)).map(Problem::Down),
             Quick(Q::Restart) => host.filter(|it| picture.is_up(*it)).map(Problem::Running),
             Quick(Q::Heal) => (!self.has_network_fault()).then_some(Problem::NoFault),
@@ -128,6 +140,7 @@ impl Run {
             }
             Problem::Running(_)
             | Problem::OwnsSlots(_)
+            | Problem::NotClusterMode
             | Problem::TooFewServers
             | Problem::NoReplica
             | Problem::NoFault
@@ -137,6 +150,8 @@ impl Run {
             | Problem::SameServer
             | Problem::PortTaken
             | Problem::OutOfRange(..)
+            | Problem::Invalid(_)
+            | Problem::Refused(_)
             | Problem::Unreadable
             | Problem::Interrupted
             | Problem::Rejected(_) => None,

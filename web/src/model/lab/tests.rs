@@ -1,5 +1,7 @@
 //! Every action reports what really happened, and its way out works.
 
+mod applications;
+
 use super::*;
 use crate::{
     i18n::{Lang, Messages},

@@ -23,6 +23,15 @@ pub(in crate::view) fn main_actions(cx: ViewContext<'_>) -> [LabAction; 4] {
     let (node, scene) = (selected(cx), &cx.run.scene);
     let process =
         if node.is_some_and(|it| !it.up) { QuickAction::Restart } else { QuickAction::Kill };
+    let network = if scene.is_partitioned() { QuickAction::Heal } else { QuickAction::Partition };
+    if cx.run.has_only_independent_servers() {
+        return [
+            Quick(process),
+            Quick(QuickAction::Freeze),
+            Form(FormKind::Machine),
+            Quick(network),
+        ];
+    }
     let slots = match node {
         _ if scene.voters == 0 => Quick(QuickAction::Create),
         Some(node) if cx.run.is_outsider(node.host) => Quick(QuickAction::Join),
@@ -30,7 +39,6 @@ pub(in crate::view) fn main_actions(cx: ViewContext<'_>) -> [LabAction; 4] {
         Some(_) | None => Form(FormKind::Reshard),
     };
     let second = if node.is_some() { QuickAction::Freeze } else { QuickAction::AddShard };
-    let network = if scene.is_partitioned() { QuickAction::Heal } else { QuickAction::Partition };
     [Quick(process), Quick(second), slots, Quick(network)]
 }
 

@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use super::{actions, line_icon, menu::menu, panel, summary};
+use super::{actions, applications, line_icon, menu::menu, panel, summary};
 use crate::{
     model::{FormKind, LabAction, LabMsg, Menu, Msg, QuickAction, Route, Section},
     t,
@@ -36,6 +36,7 @@ pub(super) fn column(cx: ViewContext<'_>) -> Html {
                     <p class="lab-warning">{ status::describe_cluster(cx) }</p>
                 }
                 if let Some(text) = status::full_disks(cx) { <p class="lab-warning" data-testid="disk-full">{ text }</p> }
+                { for applications::applications(cx) }
                 <div class="lab-sections">
                     { section(cx, Section::MoreActions, || actions::more_actions(cx)) }
                     if let Some(node) = node { { section(cx, Section::Knowledge, || node_card::node_card(cx, node.host)) } }
@@ -65,7 +66,9 @@ fn context(cx: ViewContext<'_>) -> Html {
 
 fn header(cx: ViewContext<'_>) -> Html {
     let w = cx.messages;
-    let name = t!(w, "lab-size", n = cx.run.picture.present_hosts().count());
+    let id =
+        if cx.run.has_only_independent_servers() { "lab-size-independent" } else { "lab-size" };
+    let name = t!(w, id, n = cx.run.picture.present_hosts().count());
     html! {
         <div class="lab-header">
             <h1>{ t!(w, "lab") }</h1>

@@ -6,7 +6,10 @@ use yew::prelude::*;
 use super::problem;
 use crate::{
     i18n::reason,
-    model::{Form, FormField, FormKind, FormMsg, Msg, SETTINGS, default_setting, pasted_machines},
+    model::{
+        Form, FormField, FormKind, FormMsg, Msg, Outcome, SETTINGS, default_setting,
+        pasted_machines,
+    },
     platform, t,
     view::{ViewContext, app::Event, lab_actions::invariant_list},
 };
@@ -47,13 +50,19 @@ pub(super) fn form(cx: ViewContext<'_>, form: &Form) -> Html {
             None => html! { { part } },
         }
     });
-    let problem = form.outcome(cx.page).err();
+    let outcome = form.outcome(cx.page);
+    let replaces_run = matches!(outcome, Ok(Outcome::StepsInNewRun(..)));
+    let problem = outcome.err();
     html! {
         <form class="lab-form" data-testid="form" data-asks={form.kind.id()} novalidate=true onsubmit={submit(cx)}>
             { heading }
             <p class="lab-sentence">{ for parts }</p>
             if let Some(problem) = &problem {
                 <p class="lab-problem" role="alert" data-testid="form-problem">{ problem::describe(cx, problem) }</p>
+            }
+            if replaces_run { <p>{ t!(w, "form-new-run") }</p> }
+            if let (FormKind::Named(named), None) = (form.kind, &problem) {
+                <small class="lab-lines">{ t!(w, "form-lines") }<code>{ named.lines(&form.values, cx.run).join("\n") }</code></small>
             }
             <div class="lab-buttons">
                 <button type="submit" class="site-button filled" data-testid="form-done" aria-disabled={problem.is_some().to_string()}>

@@ -1,6 +1,7 @@
 //! The Lab: a column about the selected server, beside the menus, stage, timeline and terminal.
 
 pub(super) mod actions;
+mod applications;
 mod column;
 mod form;
 pub(super) mod menu;
@@ -15,7 +16,9 @@ mod toolbar;
 
 use yew::prelude::*;
 
-use super::{ViewContext, clients, compare, embed, projector, stage, timeline, version_comparison};
+use super::{
+    ViewContext, clients, compare, embed, figures, projector, timeline, version_comparison,
+};
 
 /// Renders the Lab, or its comparison, embedded or projector variant.
 pub(super) fn lab(cx: ViewContext<'_>, canvas: &NodeRef, other: &NodeRef) -> Html {
@@ -34,7 +37,7 @@ pub(super) fn lab(cx: ViewContext<'_>, canvas: &NodeRef, other: &NodeRef) -> Htm
                 if let Some(twin) = twin {
                     { version_comparison::sides(cx, twin, canvas, other) }
                 } else {
-                    { stage::stage(cx, canvas) }
+                    { figures::stage_with_figures(cx, canvas) }
                 }
                 <div class="playback">{ timeline::playback_controls(cx) }{ timeline::timeline(cx) }</div>
                 { records::records(cx) }

@@ -1,6 +1,7 @@
 //! The words for a [`Problem`], and the button that removes it.
 
 use slotscope_core::sim::HostIdx;
+use slotscope_tutorial::drill::Messages;
 use yew::prelude::*;
 
 use crate::{
@@ -25,6 +26,7 @@ pub(super) fn describe(cx: ViewContext<'_>, problem: &Problem) -> String {
         Problem::OpenSlots => t!(w, "problem-open-slots"),
         Problem::SplitBrain => t!(w, "problem-split-brain"),
         Problem::NoCluster => t!(w, "problem-no-cluster"),
+        Problem::NotClusterMode => t!(w, "problem-not-cluster-mode"),
         Problem::TooFewServers => t!(w, "problem-too-few"),
         Problem::NoReplica => t!(w, "problem-no-replica"),
         Problem::NoFault => t!(w, "problem-no-fault"),
@@ -35,6 +37,10 @@ pub(super) fn describe(cx: ViewContext<'_>, problem: &Problem) -> String {
         Problem::PortTaken => t!(w, "problem-port-taken"),
         Problem::OutOfRange(min, max) => {
             t!(w, "problem-range", min = min.to_string(), max = max.to_string())
+        }
+        Problem::Invalid(ref error) => Messages(cx.page.settings.lang).operation_error(error),
+        Problem::Refused(ref event) => {
+            Messages(cx.page.settings.lang).refusal(event).unwrap_or_default()
         }
         Problem::Unreadable => t!(w, "problem-unreadable"),
         Problem::NoReply => t!(w, "problem-no-reply"),

@@ -1,9 +1,12 @@
 //! The records of a run, as tabs of the terminal panel. Only the open tab is built.
 
+use std::cmp::Reverse;
+
+use slotscope_core::time::Instant;
 use yew::prelude::*;
 
 use crate::{
-    i18n::{format_seconds, reason},
+    i18n::{applications, format_seconds, reason},
     model::{ClockMsg, Msg, Tab},
     t,
     view::{ViewContext, log, matrix, terminal, versions, writes},
@@ -16,7 +19,8 @@ const TABS: [(Tab, &str); 5] = [
     (Tab::Writes, "tab-writes"),
     (Tab::Matrix, "tab-matrix"),
 ];
-/// The maximum number of events shown. Rewinding the clock reveals earlier ones.
+/// The maximum number of events shown, of servers and of applications each.
+/// Rewinding the clock reveals earlier ones.
 const MAX_EVENTS: usize = 50;
 
 /// Renders the terminal with its tabs.
@@ -51,24 +55,50 @@ pub(super) fn records(cx: ViewContext<'_>) -> Html {
     )
 }
 
-/// Lists the key events, newest first. Clicking one rewinds to it and explains it.
+/// A line of the Events tab.
+struct EventRow {
+    seq: u64,
+    at: Instant,
+    text: String,
+    on_click: ClockMsg,
+}
+
+/// Lists the key events, newest first. Clicking one rewinds to it, and explains a server's decision.
 fn events(cx: ViewContext<'_>) -> Html {
-    let history = cx.run.sim.history();
-    let all = history.key_events();
-    let past = &all[..all.partition_point(|mark| mark.at <= cx.run.now())];
-    if past.is_empty() {
+    let mut rows: Vec<EventRow> = server_events(cx).chain(application_events(cx)).collect();
+    if rows.is_empty() {
         return html! { <p class="hint">{ t!(cx.messages, "lab-no-events") }</p> };
     }
-    let rows = past.iter().rev().take(MAX_EVENTS).filter_map(|mark| {
-        let record = history.record(mark.seq)?;
-        Some(html! {
-            <li key={mark.seq.to_string()}>
-                <button data-testid="event" onclick={cx.on(Msg::Clock(ClockMsg::ToRecord(mark.seq, mark.at)))}>
-                    <small>{ t!(cx.messages, "n-seconds", n = format_seconds(mark.at.as_millis())) }</small>
-                    { reason::describe_record(cx.messages, &cx.run.picture, record) }
-                </button>
-            </li>
-        })
+    rows.sort_by_key(|row| Reverse(row.seq));
+    let rows = rows.into_iter().map(|row| html! {
+        <li key={row.seq.to_string()}>
+            <button data-testid="event" onclick={cx.on(Msg::Clock(row.on_click))}>
+                <small>{ t!(cx.messages, "n-seconds", n = format_seconds(row.at.as_millis())) }</small>
+                { row.text }
+            </button>
+        </li>
     });
     html! { <ol class="lab-events" aria-label={t!(cx.messages, "news")}>{ for rows }</ol> }
+}
+
+fn server_events(cx: ViewContext<'_>) -> impl Iterator<Item = EventRow> {
+    let history = cx.run.sim.history();
+    let past = history.key_events().into_iter().rev().filter(move |mark| mark.at <= cx.run.now());
+    past.take(MAX_EVENTS).filter_map(move |mark| {
+        let text = reason::describe_record(cx.messages, &cx.run.picture, history.record(mark.seq)?);
+        Some(EventRow {
+            seq: mark.seq,
+            at: mark.at,
+            text,
+            on_click: ClockMsg::ToRecord(mark.seq, mark.at),
+        })
+    })
+}
+
+fn application_events(cx: ViewContext<'_>) -> impl Iterator<Item = EventRow> {
+    let rows = cx.run.sim.notable_events().iter().rev().filter_map(move |record| {
+        let text = applications::describe_event(cx.messages, &cx.run.picture, &record.event)?;
+        Some(EventRow { seq: record.seq, at: record.at, text, on_click: ClockMsg::To(record.at) })
+    });
+    rows.take(MAX_EVENTS)
 }

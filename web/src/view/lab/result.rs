@@ -61,9 +61,12 @@ fn progress(cx: ViewContext<'_>, operation: &Operation, text: String) -> Html {
 
 fn success(cx: ViewContext<'_>, operation: &Operation) -> Html {
     let note = format!("result-{}-note", operation.name);
+    // The note about a partition describes a failover.
+    let applies =
+        operation.name != "wall" || cx.run.scene.nodes.iter().any(|it| it.master.is_some());
     html! {
         <>
-            if cx.messages.contains(&note) { <p>{ cx.messages.format(&note, &[]) }</p> }
+            if applies && cx.messages.contains(&note) { <p>{ cx.messages.format(&note, &[]) }</p> }
             <div class="lab-buttons">
                 { resume_button(cx) }
                 if operation.breaks_network() && cx.run.has_network_fault() {

@@ -15,31 +15,41 @@ use crate::{
 const TWO_LINES: usize = 56;
 
 /// A labelled value.
-struct Fact {
+pub(super) struct Fact {
     label: &'static str,
     value: String,
     is_bad: bool,
 }
 
-fn fact(label: &'static str, value: &dyn ToString, is_bad: bool) -> Fact {
+pub(super) fn fact(label: &'static str, value: &dyn ToString, is_bad: bool) -> Fact {
     Fact { label, value: value.to_string(), is_bad }
 }
 
 /// Renders the role, the sentence and the facts.
 pub(super) fn summary(cx: ViewContext<'_>) -> Html {
-    let node = selected(cx);
-    let text = status::describe_selected(cx).unwrap_or_else(|| status::describe_cluster(cx));
+    let (node, text) = if cx.run.has_only_independent_servers() {
+        (None, t!(cx.messages, "lab-independent"))
+    } else {
+        (
+            selected(cx),
+            status::describe_selected(cx).unwrap_or_else(|| status::describe_cluster(cx)),
+        )
+    };
     let is_long = text.chars().map(|c| if c.is_ascii() { 1 } else { 2 }).sum::<usize>() > TWO_LINES;
     let facts = node.map_or_else(|| cluster_facts(cx), |node| server_facts(cx, node));
-    let facts = facts.map(|Fact { label, value, is_bad }| html! {
-        <div data-testid={label}><dt>{ cx.messages.format(label, &[]) }</dt><dd class={classes!(is_bad.then_some("bad"))}>{ value }</dd></div>
-    });
     html! {
         <>
             <p class={classes!("say", is_long.then_some("long"))} data-testid="now" aria-live="polite">{ sentence(cx, &text) }</p>
-            <dl class="lab-facts">{ for facts }</dl>
+            { fact_list(cx, facts) }
         </>
     }
+}
+
+pub(super) fn fact_list(cx: ViewContext<'_>, facts: impl IntoIterator<Item = Fact>) -> Html {
+    let facts = facts.into_iter().map(|Fact { label, value, is_bad }| html! {
+        <div data-testid={label}><dt>{ cx.messages.format(label, &[]) }</dt><dd class={classes!(is_bad.then_some("bad"))}>{ value }</dd></div>
+    });
+    html! { <dl class="lab-facts">{ for facts }</dl> }
 }
 
 /// Names the server that the actions apply to.

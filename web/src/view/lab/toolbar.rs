@@ -8,7 +8,7 @@ use super::{
 };
 use crate::{
     model::{
-        ActionGroup, ClockMsg, FormKind,
+        ActionGroup, AppForm, ClockMsg, FormKind,
         LabAction::{self, Form, Quick},
         LabMsg, Menu, Msg, Overlay, QuickAction, SETTINGS,
     },
@@ -61,9 +61,19 @@ fn action_entries(cx: ViewContext<'_>, group: ActionGroup) -> Html {
             Form(FormKind::OneWay),
             Form(FormKind::Latency),
             Form(FormKind::PacketLoss),
+            Form(FormKind::Named(AppForm::LinkSpeed)),
             Quick(QuickAction::Heal),
         ],
-        ActionGroup::Apps => &[Form(FormKind::App), Quick(QuickAction::StopApp)],
+        ActionGroup::Apps => &[
+            Form(FormKind::Named(AppForm::Lock)),
+            Form(FormKind::Named(AppForm::Reader)),
+            Form(FormKind::Named(AppForm::Load)),
+            Form(FormKind::Named(AppForm::Pipeline)),
+            Form(FormKind::Named(AppForm::Subscriber)),
+            Form(FormKind::Named(AppForm::Writer)),
+            Form(FormKind::App),
+            Quick(QuickAction::StopApp),
+        ],
         ActionGroup::Settings => &[Form(FormKind::DisableRule)],
     };
     html! {
