@@ -103,7 +103,7 @@ fn a_seed_picks_the_cause_only_if_the_plan_says_so() {
 #[test]
 fn a_failed_check_is_reported_in_the_words_of_the_story() {
     let debrief = Debrief::new(begin(&Folder::find("13").unwrap(), &Variant::default()));
-    let flaw = Flaw::Unmet("full syncs must stop repeating".into());
+    let flaw = Flaw::Unmet("full syncs keep repeating".into());
     assert!(debrief.outcome.judgement.flaws.contains(&flaw));
 }
 

@@ -19,9 +19,9 @@ flaw-uncovered =
     }
 flaw-open = The migration of slot { $n } is not finished.
 flaw-not-restarted = Not restarted yet: { $ports }.
-flaw-differs = { $ports } has a different `{ $name }` than the other servers.
+flaw-differs = { $ports } has a different `{ $name }` than the other servers. Any server can become a master, so all need the right value.
 flaw-unwritten = The new `{ $name }` is not in the configuration file of { $ports }. A restart brings the old value back.
-flaw-unmet = This condition is not met: { $name }.
+flaw-unmet = One problem remains: { $name }.
 flaw-again-down = After a second fault, the cluster has still not recovered after { $n } s.
 flaw-again-slow = After a second fault, the cluster needs { $n } s to recover.
 flaw-again-lost = A second fault loses { $n } acknowledged writes.

@@ -385,7 +385,9 @@ impl Interpreter<'_> {
             Place::Lab => &["help-prompt", "practice-help", "apps-hint"],
         };
         let port = self.drill_world.drill.script.ports()[0];
-        ids.iter().map(|id| self.messages.count(id, port) + "\n").collect()
+        let has_releases = !self.drill_world.drill.script.releases.is_empty();
+        let ids = ids.iter().copied().chain(has_releases.then_some("help-deploy"));
+        ids.map(|id| self.messages.count(id, port) + "\n").collect()
     }
 
     fn command(&mut self, args: &[&str], pipes: Pipes<'_>) -> CommandResult {
