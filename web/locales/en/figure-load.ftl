@@ -23,6 +23,7 @@ load-cache = Local cache
 load-cache-empty = empty
 load-cache-expires = expires in { $seconds } s
 load-share = { $percent }% of all reads
+load-server-share = { $percent }% of all reads, including its other keys
 load-values-read = What the application read in the last second
 load-value = value { $value }
 load-reads = { $count } ×

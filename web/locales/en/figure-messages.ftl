@@ -12,3 +12,4 @@ messages-bus = { $n ->
         [one] caused 1 message between servers ({ $bytes } bytes).
        *[other] caused { $n } messages between servers ({ $bytes } bytes).
     }
+messages-reply = Message { $n }: { $port } answered the publisher with { $reply }.

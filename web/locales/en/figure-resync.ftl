@@ -37,8 +37,9 @@ resync-ago = { $seconds } s ago
 resync-now = waiting now: { $size }
 resync-sizes = Size = write rate × time
 resync-rate = Peak write rate
-resync-break-time = Longest break
+resync-break-time = Time disconnected
 resync-sync-time = Time for a full sync
 resync-backlog-needs = Backlog, at least
 resync-buffer-needs = Output buffer, at least
+resync-default = Redis default:
 resync-seconds = s

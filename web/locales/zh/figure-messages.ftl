@@ -9,3 +9,4 @@ messages-missed = 漏收
 messages-pending = 还没收到
 messages-failed = 发布失败
 messages-bus = 在节点之间产生了 { $n } 条消息（{ $bytes } 字节）。
+messages-reply = 第 { $n } 条消息：{ $port } 给发布者的回复是 { $reply }。

@@ -41,4 +41,5 @@ resync-break-time = 最长断线时间
 resync-sync-time = 全量同步耗时
 resync-backlog-needs = 复制积压缓冲区至少
 resync-buffer-needs = 输出缓冲区至少
+resync-default = Redis 默认
 resync-seconds = 秒

@@ -18,6 +18,7 @@ const CURSOR_DIGITS: usize = 3;
 
 struct Row<'a> {
     server: HostIdx,
+    is_master: bool,
     keys: u64,
     scan: Option<&'a Scan>,
 }
@@ -32,7 +33,7 @@ impl Row<'_> {
 pub(super) fn figure(cx: ViewContext<'_>, scans: Option<&[Scan]>) -> Html {
     let w = cx.messages;
     let rows = rows(cx, scans.unwrap_or_default());
-    let keys: u64 = rows.iter().map(|row| row.keys).sum();
+    let keys: u64 = rows.iter().filter(|row| row.is_master).map(|row| row.keys).sum();
     let found: u64 = rows.iter().map(Row::found).sum();
     let most = rows.iter().map(|row| row.keys).max().unwrap_or(0);
     let width = |part: u64, whole: u64| format!("width:{}%", part.min(whole) * 100 / whole.max(1));
@@ -46,7 +47,7 @@ pub(super) fn figure(cx: ViewContext<'_>, scans: Option<&[Scan]>) -> Html {
                 } else {
                     <span /><span>{ row.keys }</span>
                 }
-                <div class="batches-stored" style={width(row.keys, most)}>
+                <div class={if scans.is_some() { "batches-stored" } else { "batches-counted" }} style={width(row.keys, most)}>
                     <i class="batches-found" style={width(row.found(), row.keys)} />
                 </div>
             </li>
@@ -77,6 +78,7 @@ fn rows<'a>(cx: ViewContext<'_>, scans: &'a [Scan]) -> Vec<Row<'a>> {
         let is_master = view.is_some_and(|view| view.myself().master.is_none());
         (is_master || scan.is_some()).then(|| Row {
             server,
+            is_master,
             keys: view.map_or(0, |view| view.keys),
             scan,
         })

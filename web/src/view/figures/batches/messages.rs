@@ -1,6 +1,9 @@
 //! The figure of subscribers: the messages that each one got, and what publishing cost on the bus.
 
-use slotscope_core::sim::apps::subscriber::{BusTraffic, Delivery, SubscriberView};
+use slotscope_core::sim::{
+    Event,
+    apps::subscriber::{BusTraffic, Delivery, SubscriberEvent, SubscriberView},
+};
 use yew::prelude::*;
 
 use crate::{
@@ -33,10 +36,32 @@ pub(super) fn figure(cx: ViewContext<'_>) -> Html {
             <h3>{ t!(w, "messages-title") }</h3>
             { for view.subscribers.iter().map(|it| subscriber(cx, it)) }
             { legend(states.map(|(_, id)| (id, t!(w, id)))) }
+            if cx.page.route.is_lesson() { { for last_reply(cx) } }
             { for traffic("PUBLISH", view.plain) }
             { for traffic("SPUBLISH", view.sharded) }
         </>
     }
+}
+
+/// What a server answered to the last message that was published.
+fn last_reply(cx: ViewContext<'_>) -> Option<Html> {
+    let past =
+        cx.run.sim.world().events(0).iter().rev().filter(|record| record.at <= cx.run.picture.now);
+    let mut replies = past.filter_map(|record| match record.event {
+        Event::Subscriber(SubscriberEvent::Published { number, receivers, .. }) => {
+            Some((record.host?, number, receivers?))
+        }
+        _ => None,
+    });
+    let (host, number, reply) = replies.next()?;
+    let text = t!(
+        cx.messages,
+        "messages-reply",
+        port = cx.run.picture.port(host),
+        n = number,
+        reply = reply.to_string()
+    );
+    Some(html! { <p>{ text }</p> })
 }
 
 fn subscriber(cx: ViewContext<'_>, view: &SubscriberView) -> Html {
@@ -58,7 +83,9 @@ fn subscriber(cx: ViewContext<'_>, view: &SubscriberView) -> Html {
     };
     let message = |(number, delivery): &(u64, Delivery)| {
         let (_, id) = STATES.into_iter().find(|(state, _)| state == delivery)?;
-        Some(html! { <li class={id} title={t!(w, id)}>{ number }</li> })
+        Some(
+            html! { <li class={id} title={t!(w, id)}>if cx.page.route.is_lesson() { { "#" } }{ number }</li> },
+        )
     };
     html! {
         <div class="messages-subscriber">

@@ -49,7 +49,7 @@ pub(super) fn cache(cx: ViewContext<'_>, load: &LoadView) -> Html {
                     <div class={hue(cx, Some(*at))}>
                         { server_label(cx, *at) }
                         { entry(&copy.key, copy.value.as_deref(), is_changed) }
-                        <span>{ t!(w, "load-share", percent = counts.share(*at)) }</span>
+                        <span>{ t!(w, "load-server-share", percent = counts.share(*at)) }</span>
                     </div>
                 }
             </div>

@@ -3,7 +3,7 @@
 use yew::prelude::*;
 
 use super::{Shard, share, size};
-use crate::t;
+use crate::{t, view::figures::legend};
 
 /// The time that the chart covers.
 const WINDOW_S: u64 = 25;
@@ -44,11 +44,12 @@ impl Shard<'_> {
             format!("{:.1},{:.1}", 100.0 - share(age, window_ms), 100.0 - share(bytes, top))
         };
         let points: Vec<String> = samples.into_iter().chain(corners).map(point).collect();
-        let line = |(class, bytes, label): (&'static str, u64, String)| {
-            html! { <span {class} style={format!("bottom:{:.1}%", share(bytes, top))}>{ label }</span> }
+        let line = |(class, bytes, _): (&'static str, u64, String)| {
+            html! { <span {class} style={format!("bottom:{:.1}%", share(bytes, top))} /> }
         };
         html! {
             <>
+                { legend(self.limits().map(|(class, _, label)| (class, label))) }
                 <div class="resync-chart">
                     <svg viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true"><polygon points={points.join(" ")} /></svg>
                     { for self.limits().map(line) }

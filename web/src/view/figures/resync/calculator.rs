@@ -2,11 +2,15 @@
 
 use yew::prelude::*;
 
+use super::{bar, row, share};
 use crate::{platform, t, view::ViewContext};
 
 /// In megabytes per second.
 const RATE_MAX: u32 = 20;
 const SECONDS_MAX: u32 = 120;
+/// The defaults of Redis, in megabytes.
+const BACKLOG_DEFAULT: u32 = 1;
+const HARD_LIMIT_DEFAULT: u32 = 256;
 
 #[derive(PartialEq, Properties)]
 struct Labels {
@@ -15,6 +19,7 @@ struct Labels {
     sync_time: AttrValue,
     backlog: AttrValue,
     buffer: AttrValue,
+    default: AttrValue,
     seconds: AttrValue,
 }
 
@@ -29,6 +34,7 @@ pub(super) fn calculator(cx: ViewContext<'_>) -> Html {
                 sync_time={t!(w, "resync-sync-time")}
                 backlog={t!(w, "resync-backlog-needs")}
                 buffer={t!(w, "resync-buffer-needs")}
+                default={t!(w, "resync-default")}
                 seconds={t!(w, "resync-seconds")}
             />
         </>
@@ -40,18 +46,19 @@ fn Calculator(labels: &Labels) -> Html {
     let rate = use_state(|| 10_u32);
     let break_s = use_state(|| 30_u32);
     let sync_s = use_state(|| 80_u32);
-    // A rectangle as high as the rate and as wide as the time.
-    let product = |label: &AttrValue, class: &'static str, seconds: u32| {
-        let style = format!(
-            "height:{}%;width:{}%",
-            *rate * 100 / RATE_MAX,
-            (seconds * 100).div_ceil(SECONDS_MAX)
-        );
+    let product = |label: &AttrValue, class: &'static str, seconds: u32, default: u32| {
+        let place = |mb: u32| share(mb.into(), (RATE_MAX * SECONDS_MAX).into());
+        let needed = *rate * seconds;
+        let bars = html! {
+            <>{ bar(class, 0.0, place(needed)) }{ bar("resync-default", place(default), place(default)) }</>
+        };
         html! {
-            <div>
-                <div class="resync-area"><i {class} {style} /></div>
-                { label }<output>{ format!("{} × {seconds} = {} MB", *rate, *rate * seconds) }</output>
-            </div>
+            <>
+                { row(label, &format!("{} × {seconds} = {needed} MB", *rate), bars) }
+                <p class="resync-default" style={format!("margin-left:{:.1}%", place(default))}>
+                    { format!("{} {default} MB", labels.default) }
+                </p>
+            </>
         }
     };
     html! {
@@ -59,9 +66,9 @@ fn Calculator(labels: &Labels) -> Html {
             { slider(&labels.rate, &rate, RATE_MAX, &format!("MB/{}", labels.seconds)) }
             { slider(&labels.break_time, &break_s, SECONDS_MAX, &labels.seconds) }
             { slider(&labels.sync_time, &sync_s, SECONDS_MAX, &labels.seconds) }
-            <div class="resync-products">
-                { product(&labels.backlog, "resync-backlog", *break_s) }
-                { product(&labels.buffer, "resync-waiting", *sync_s) }
+            <div class="resync-products" aria-live="polite">
+                { product(&labels.backlog, "resync-backlog", *break_s, BACKLOG_DEFAULT) }
+                { product(&labels.buffer, "resync-waiting", *sync_s, HARD_LIMIT_DEFAULT) }
             </div>
         </>
     }
