@@ -237,6 +237,7 @@ impl Node {
     /// log. A driver that does not measure need not call this.
     pub fn took(&mut self, now: Now, client: ClientId, args: Args<'_>, us: u64) {
         if let Some(index) = self.server.command_stats.last.take() {
+            self.server.stats.timed_commands += 1;
             command::record_duration(&mut self.server, now, client, index, args, us);
         }
         let stats = &mut self.server.command_stats;

@@ -37,4 +37,5 @@ pub(super) fn wake(ctx: &mut Ctx<'_>, cluster: &mut ClusterState) {
     command::redirect_blocked_clients(ctx, cluster);
     expiry::active_expire_cycle(ctx);
     persistence::cron(ctx);
+    ctx.state.stats.sample(now);
 }

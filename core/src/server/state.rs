@@ -127,6 +127,11 @@ pub(crate) struct DebugSettings {
 pub(crate) struct Stats {
     /// `total_commands_processed`.
     pub commands: u64,
+    /// `instantaneous_ops_per_sec`.
+    pub ops_per_second: u64,
+    /// The commands whose duration the driver has reported since `sampled_at`.
+    pub timed_commands: u64,
+    sampled_at: Option<Instant>,
     /// `total_connections_received`.
     pub connections: u64,
     /// `rejected_connections`.
@@ -145,4 +150,15 @@ pub(crate) struct Stats {
     pub sync_partial_err: u64,
     /// `unexpected_error_replies`.
     pub unexpected_errors: u64,
+}
+
+impl Stats {
+    /// Updates `ops_per_second`, at most once a second.
+    pub(crate) fn sample(&mut self, now: Instant) {
+        let elapsed_ms = now.ms_since(*self.sampled_at.get_or_insert(now));
+        if elapsed_ms >= 1000 {
+            self.ops_per_second = core::mem::take(&mut self.timed_commands) * 1000 / elapsed_ms;
+            self.sampled_at = Some(now);
+        }
+    }
 }

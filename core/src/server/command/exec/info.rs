@@ -332,8 +332,9 @@ fn stats(ctx: &Ctx<'_>, _: &ClusterState, text: &mut Lines) {
     text.heading("Stats");
     text.put("total_connections_received", stats.connections);
     text.put("total_commands_processed", stats.commands);
+    text.put("instantaneous_ops_per_sec", stats.ops_per_second);
     text.zeros(
-        "instantaneous_ops_per_sec total_net_input_bytes total_net_output_bytes \
+        "total_net_input_bytes total_net_output_bytes \
          total_net_repl_input_bytes total_net_repl_output_bytes instantaneous_input_kbps \
          instantaneous_output_kbps instantaneous_input_repl_kbps instantaneous_output_repl_kbps",
     );
@@ -432,11 +433,12 @@ fn replication(ctx: &Ctx<'_>, _: &ClusterState, text: &mut Lines) {
     text.0.push_str(&ctx.state.repl.info(&ctx.state.config, ctx.now));
 }
 
-/// The core reads no clock, so there is nothing to report, but clients expect the section.
-fn cpu(_: &Ctx<'_>, _: &ClusterState, text: &mut Lines) {
+/// The core reads no clock, so it reports only the time of the commands in `commandstats`.
+fn cpu(ctx: &Ctx<'_>, _: &ClusterState, text: &mut Lines) {
     text.heading("CPU");
     text.put("used_cpu_sys", "0.000000");
-    text.put("used_cpu_user", "0.000000");
+    let us: u64 = ctx.state.command_stats.commands.values().map(|command| command.us).sum();
+    text.put("used_cpu_user", format_args!("{}.{:06}", us / 1_000_000, us % 1_000_000));
     text.zeros(
         "used_cpu_sys_children used_cpu_user_children used_cpu_sys_main_thread \
          used_cpu_user_main_thread",

@@ -74,7 +74,8 @@ fn loading_replica_reports_loading_and_offset_zero() {
     rig.dead.clear();
     rig.advance_ms(2000);
     rig.send_snapshot(300);
-    for (mode, loading, async_loading) in [("disabled", "1", "0"), ("swapdb", "0", "1")] {
+    let modes = [("disabled", "0", "0"), ("on-empty-db", "1", "0"), ("swapdb", "0", "1")];
+    for (mode, loading, async_loading) in modes {
         rig.execute(1, &["CONFIG", "SET", "repl-diskless-load", mode]);
         let info = String::from_utf8(rig.execute(1, &["INFO", "persistence"])).unwrap();
         let expected = format!("\r\nloading:{loading}\r\nasync_loading:{async_loading}\r\n");
