@@ -61,7 +61,7 @@ pub(super) struct Checks {
     /// A process has ended, or a replica has taken over.
     pub had_crash_or_failover: bool,
     /// What operators have done to keys and slots.
-    operator_actions: OperatorActions,
+    pub operator_actions: OperatorActions,
     pub losses: Losses,
     pub sentinels: super::sentinel_check::SentinelChecks,
 }

@@ -5,7 +5,10 @@
 //! with the slots that it can affect. It excuses only the loss of earlier writes in those slots;
 //! any other loss is still detected.
 
-use alloc::{collections::{BTreeMap, BTreeSet}, vec::Vec};
+use alloc::{
+    collections::{BTreeMap, BTreeSet},
+    vec::Vec,
+};
 
 use crate::{
     server::command::{self, Changes},

@@ -160,3 +160,14 @@ fn absurd_values_are_refused_with_the_limit() {
     let from_link = LoadOperation::Start(vec![LoadOption::Keys(0)]);
     assert!(world.apply(Operation::Load(from_link)).is_err());
 }
+
+#[test]
+fn filling_the_keys_of_a_writer_violates_no_invariant() {
+    let mut world = cluster(1);
+    for line in ["app every 20ms keys 100 timeout 1000ms", "load fill 100"] {
+        apply(&mut world, line);
+        run(&mut world, 3000);
+    }
+    assert!(world.losses().by_hand > 0);
+    assert!(world.violations().is_empty(), "{:?}", world.violations());
+}

@@ -44,7 +44,9 @@ fn a_short_pause_only_delays_messages() {
 #[test]
 fn publish_goes_to_all_servers_and_spublish_to_one_shard() {
     let mut world = cluster(1);
-    for line in ["start S sharded yes", "publisher P", "publish P", "publisher Q sharded yes", "publish Q"] {
+    for line in
+        ["start S sharded yes", "publisher P", "publish P", "publisher Q sharded yes", "publish Q"]
+    {
         apply(&mut world, &format!("subscriber {line}"));
         run(&mut world, 500);
     }

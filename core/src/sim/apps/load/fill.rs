@@ -99,6 +99,8 @@ impl Turn<'_> {
         let Some(node) = &mut host.node else { return 0 };
         let mut succeeded = 0;
         for args in commands {
+            // It may overwrite the keys of an application, which breaks no invariant.
+            self.state.checks.operator_actions.record(&args, self.state.now);
             let mut reply = ReplyBuf::new();
             if node.execute(now, client, &args, &mut reply, self.out) == Outcome::Postponed {
                 break;
