@@ -127,6 +127,39 @@ fn a_line_prints_what_it_prints_with_the_original() {
     assert_same("at a terminal", &shown[0], &shown[1]);
 }
 
+#[test]
+fn key_scans_print_what_the_original_prints() {
+    let clis = [ServerKind::Redis, ServerKind::Slotscope].map(CliFolder::new);
+    for kind in [ServerKind::Redis, ServerKind::Slotscope] {
+        let folder = TempDir::new().unwrap();
+        let directives = ["--lfu-log-factor", "0", "--lfu-decay-time", "0"];
+        let server = Server::start(kind, ports::free(), folder.path(), &directives);
+        let check = |line: &str, expected: &str| {
+            let [theirs, ours] = clis.each_ref().map(|cli| cli.shown(&[line], server.port));
+            let mut lines = [&theirs, &ours].map(|text| text.lines().collect::<Vec<_>>());
+            if line.ends_with("--bigkeys") {
+                // The original does not always list the types in the same order.
+                for lines in &mut lines {
+                    lines.sort_unstable();
+                }
+            }
+            assert_eq!(lines[0], lines[1], "{line}");
+            assert!(ours.contains(expected), "{ours}");
+        };
+        check("redis-cli --bigkeys", "Sampled 0 keys");
+        let _reply = server.cli(&["CONFIG", "SET", "maxmemory-policy", "allkeys-lfu"]);
+        let mut lines: Vec<String> = (0..40).map(|n| format!("SET key:{n} v{n}")).collect();
+        lines.push("SADD \"a \\xff\" 1 2 3\nRPUSH l 1\nHSET h a 1\nZADD z 1 a".into());
+        // The reads also finish any rehashing, which would change the order of SCAN.
+        lines.push("GET key:7\n".repeat(100));
+        let _reply = server.cli_script(&lines.join("\n"));
+        check("redis-cli --hotkeys", "counter: 105\tkeyname: \"key:7\"");
+        check("redis-cli --bigkeys", "1 sets with 3 members");
+        let _reply = server.cli(&["CONFIG", "SET", "maxmemory-policy", "noeviction"]);
+        check("redis-cli --hotkeys", "policy is not selected");
+    }
+}
+
 /// The transcript of an interactive session.
 fn session(cli_folder: &CliFolder, server: &mut Server) -> String {
     let port = server.port;

@@ -12,6 +12,7 @@
 mod addresses;
 mod by_hand;
 mod clients;
+mod commands;
 mod elections;
 mod gossip;
 mod rig;

@@ -199,3 +199,14 @@ fn a_loop_reaches_every_one_of_hundreds_of_keys() {
         assert_eq!(run(&mut session, &format!("{keys} | grep -c foo")), count, "{line}");
     }
 }
+
+#[test]
+fn key_scans_find_the_hot_key_and_the_big_key() {
+    let mut session = session_after("00", &["redis-cli -p 7005 SADD foo a b c"]);
+    let mut cli = |args: &str| run(&mut session, &format!("redis-cli -p 7005 {args}"));
+    assert!(cli("--bigkeys").contains("set found '\"foo\"' has 3 members"));
+    assert!(cli("--hotkeys | grep keyname").contains("policy is not selected"));
+    cli("CONFIG SET maxmemory-policy allkeys-lfu lfu-log-factor 0");
+    cli(&format!("TOUCH{}", " foo".repeat(100)));
+    assert!(cli("--hotkeys | grep keyname | head -1").ends_with("\"foo\""));
+}
