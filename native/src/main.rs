@@ -87,7 +87,7 @@ fn main() -> ExitCode {
             create_sentinels::run(&args)
         }
         Some(Command::Example(seed)) => applications::example(&seed),
-        Some(Command::ConsistencyTest(seed)) => applications::consistency_test(&seed),
+        Some(Command::ConsistencyTest(args)) => applications::consistency_test(&args),
         Some(Command::Drill(args)) => drill::run(&args),
         Some(Command::Explain(args)) => explain::run(&args),
         Some(Command::Repairs(args)) => repairs::run(&args),

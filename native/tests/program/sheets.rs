@@ -77,7 +77,7 @@ fn type_sheet(lesson: &str) {
             drop(second_terminal.take());
         }
         let Some(line) = row.strip_prefix("$ ") else { continue };
-        if line.contains(" -r -1 ") {
+        if line.contains(" -r -1 ") || line.contains(" SUBSCRIBE ") {
             second_terminal = Some(work.spawn(line.strip_prefix("slotscope ").unwrap()));
         } else if line.starts_with("slotscope verify") {
             wait_for(line, "Your cluster matches the end of this sheet", || type_line(line));

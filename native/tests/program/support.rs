@@ -55,7 +55,15 @@ impl Workspace {
 
     fn command(&self, line: &str) -> Command {
         let mut command = Command::new(program());
-        command.args(line.split(' ')).current_dir(self.path()).env("LC_ALL", "C");
+        // Text in double quotes is one argument.
+        for (n, part) in line.split('"').enumerate() {
+            if n % 2 == 0 {
+                command.args(part.split_whitespace());
+            } else {
+                command.arg(part);
+            }
+        }
+        command.current_dir(self.path()).env("LC_ALL", "C");
         command
     }
 

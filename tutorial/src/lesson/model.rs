@@ -52,6 +52,8 @@ pub struct CommandLine {
     pub command: String,
     /// Text that the output must contain; may be empty.
     pub expected_output: String,
+    /// Takes the place of `expected_output` where servers differ.
+    pub version_outputs: Vec<super::worksheet::VersionOutput>,
     /// How `slotscope verify` uses the output.
     pub proves: VerifyCondition,
 }

@@ -106,7 +106,7 @@ fn manual_steps(cx: ViewContext<'_>) -> Html {
             html! {
                 <>
                     <code>{ format!("{}\n", typed.command) }</code>
-                    if !typed.expected_output.is_empty() { <samp>{ format!("{}\n", typed.expected_output) }</samp> }
+                    { for typed.shown_outputs().into_iter().map(|output| html! { <samp>{ format!("{output}\n") }</samp> }) }
                 </>
             }
         });
@@ -153,7 +153,7 @@ fn run_details(cx: ViewContext<'_>) -> Html {
                 { row(t!(w, "run-digest"), format!("{:016x}", cx.run.picture.digest)) }
                 { row(t!(w, "time"), format!("{} s", cx.run.picture.now)) }
                 { row(t!(w, "run-records"), cx.run.picture.seq.to_string()) }
-                { row(t!(w, "run-actions"), world.journal().len().to_string()) }
+                { row(t!(w, "run-actions"), world.operations().len().to_string()) }
                 { row(t!(w, "run-nodes"), plan.nodes.len().to_string()) }
                 { row(t!(w, "run-latency"), net) }
                 { row("redis.conf".into(), directives.join(", ")) }

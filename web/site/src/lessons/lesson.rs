@@ -155,7 +155,7 @@ fn worksheet_step(step: &WorksheetStep) -> Html {
     let lines = step
         .commands
         .iter()
-        .flat_map(|line| [format!("$ {}", line.command), line.expected_output.clone()]);
-    let lines: Vec<_> = lines.filter(|line| !line.is_empty()).collect();
+        .flat_map(|line| [format!("$ {}", line.command)].into_iter().chain(line.shown_outputs()));
+    let lines: Vec<_> = lines.collect();
     html! { <li>{ with_code(&step.text) }<pre class="site-terminal">{ lines.join("\n") }</pre></li> }
 }
