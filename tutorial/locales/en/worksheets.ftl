@@ -176,7 +176,7 @@ why-slots-count = Each master has about a third of the keys.
 why-slots-heartbeat = Let 7000 log the size of each heartbeat. 2048 of these bytes are one bit for each of the 16384 slots. With 65536 slots, that part would take 8192 bytes.
 why-slots-join = Add a fourth master, 7006, and wait until it is ready. On a hash ring, it would own some keys right away. Here it stays empty, because slots don't move by themselves.
 why-slots-choose = You choose what moves. Move just 100 slots, all from 7000. The other two masters keep all their keys.
-why-slots-rebalance = Give each master 4096 slots. This can take a few minutes. In total, about a quarter of the 1000 keys have moved, all to 7006. With modulo, about three quarters would move.
+why-slots-rebalance = Print the plan for equal shares, without moving anything. It gives 4096 slots to 7006, with about a quarter of the keys. With modulo, about three quarters would move.
 
 ## 22-hot-keys
 
