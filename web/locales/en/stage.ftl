@@ -64,6 +64,8 @@ stage-majority-side = Majority side
 stage-minority-side = Minority side
 stage-no-majority = No majority
 stage-side-votes = { $n } of { $of } votes
+stage-inside-outline = Inside the red line:
+stage-outside-outline = Outside it:
 stage-side = cut off, side { $n }
 stage-new-master = new master
 stage-old-master = old master
@@ -104,8 +106,9 @@ app-errors = { $n ->
    *[other] { $n } errors
   }
 app-ticks = one mark = one write
-app-ticks-failed = long = error
+app-ticks-failed = tall mark = error
 app-ticks-lost = red, split = lost
+figures-scroll = Scroll to see the other diagrams
 figures-show-figure = Diagram
 figures-show-servers = Servers
 named-app-running = application

@@ -104,13 +104,28 @@ fn adding_a_server_or_assigning_the_first_slots_moves_no_other_server() {
 }
 
 #[test]
-fn one_line_separates_any_two_groups_and_touches_neither_a_server_nor_itself() {
+fn an_outline_joins_servers_unless_another_is_between_them() {
+    let [left, right, below] = [(0.0, 0.0), (200.0, 0.0), (0.0, 100.0)];
+    let parts = super::group_outline(&[left, right, below], &[(100.0, 0.0)], 60.0);
+    assert_eq!(parts, [(left, left), (left, below), (right, right), (below, below)]);
+}
+
+#[test]
+fn a_line_separates_two_groups_and_touches_neither_a_server_nor_itself() {
     let mut rng = Rng::new(Seed([12; 16]));
     for_each_layout(|frame, _, layout| {
         let share = rng.below(1000);
         let servers: Vec<_> =
             layout.places.iter().map(|(_, at)| (*at, rng.chance(share))).collect();
+        let is_inverted = servers.iter().any(|(upper, is_below)| {
+            *is_below
+                && servers
+                    .iter()
+                    .any(|(lower, is_below)| !is_below && lower.0 == upper.0 && lower.1 > upper.1)
+        });
         let line = PartitionLine::new(frame, layout.radius, &servers);
+        assert_eq!(line.is_none(), is_inverted, "{servers:?}");
+        let Some(line) = line else { return };
         let context = || format!("{servers:?} on {:?}: {line:?}", frame.size);
         assert_eq!((line.points[0].0, line.points.last().unwrap().0), (0.0, frame.size.0));
         assert!(line.is_below((frame.centre.0, frame.app_row.0)), "{}", context());

@@ -36,7 +36,7 @@ pub use handover::Handover;
 pub use layout::{Layout, Position};
 pub use marks::{Ballot, ElectionWait, Halo, VoteState};
 pub use owners::Segment;
-pub use partition_line::PartitionLine;
+pub use partition_line::{PartitionLine, group_outline};
 pub use sentinels::SentinelSide;
 pub use two_machines::TwoMachines;
 pub use visible_layers::{CommandExchange, LayerData, Staging, parse_redirection};

@@ -2,6 +2,7 @@
 //!
 //! It runs from the left edge of the stage to the right one, with the applications below it. It
 //! follows the top or the bottom of the servers' room, and steps around the smaller group.
+//! If a server of the other group is in the way, there is no such line, and an outline takes its place.
 
 use super::{Frame, Rect, geometry::Point};
 
@@ -26,9 +27,10 @@ struct Column {
 }
 
 impl PartitionLine {
-    /// `servers` has the centre of each server, and whether it belongs below the line.
+    /// `servers` has the centre of each server, and whether it belongs below the line. Returns
+    /// `None` if the line would have to wind between the servers of one column.
     #[must_use]
-    pub fn new(frame: &Frame, radius: f64, servers: &[(Point, bool)]) -> Self {
+    pub fn new(frame: &Frame, radius: f64, servers: &[(Point, bool)]) -> Option<Self> {
         let encloses_below =
             2 * servers.iter().filter(|(_, below)| *below).count() <= servers.len();
         let room = frame.servers;
@@ -51,7 +53,7 @@ impl PartitionLine {
             };
             let left = edge(columns[..n].last(), column.x);
             let right = edge(columns.get(n + 1), frame.size.0 - column.x);
-            for point in column.outline((left, right), radius, room.height) {
+            for point in column.outline((left, right), radius, room.height)? {
                 extend(&mut points, point);
             }
         }
@@ -61,7 +63,9 @@ impl PartitionLine {
             sorted.iter().all(|(x, (far, _))| Rect::centred((*x, *far), room).overlap(&gap) == 0.0)
         };
         let points = join_steps(points, is_empty);
-        Self { points: points.into_iter().map(|(x, far)| (x, base + far * direction)).collect() }
+        Some(Self {
+            points: points.into_iter().map(|(x, far)| (x, base + far * direction)).collect(),
+        })
     }
 
     /// The straight parts.
@@ -105,32 +109,35 @@ impl Column {
 
     /// The way from the base line around the enclosed servers and back, at most `left` and `right`
     /// from their centres and at most `limit` from the base line.
-    fn outline(&self, (left, right): (f64, f64), radius: f64, limit: f64) -> Vec<Point> {
+    fn outline(&self, (left, right): (f64, f64), radius: f64, limit: f64) -> Option<Vec<Point>> {
         let Some(first) = self.servers.iter().position(|(_, enclosed)| *enclosed) else {
-            return Vec::new();
+            return Some(Vec::new());
         };
         let (beyond, servers) = self.servers.split_at(first);
         let limit = beyond.last().map_or(limit, |(far, _)| f64::midpoint(*far, servers[0].0));
         let top = (servers[0].0 + radius * REACH).min(limit);
-        // If servers of the other side are in the way, the line winds between them. That leaves a
-        // lane on the left for the enclosed side, and one on the right for the other.
-        let is_mixed = servers.iter().any(|(_, enclosed)| !enclosed);
-        let lane = |edge: f64| radius + (edge - radius) * 0.35;
-        let x_beside = |enclosed: bool| match (enclosed, is_mixed) {
-            (true, false) => self.x + right,
-            (true, true) => self.x + lane(right),
-            (false, _) => self.x - lane(left),
-        };
-        let mut x = x_beside(true);
-        let mut points = vec![(self.x - left, 0.0), (self.x - left, top), (x, top)];
-        for pair in servers.windows(2) {
-            let (between, next_x) = (f64::midpoint(pair[0].0, pair[1].0), x_beside(pair[1].1));
-            points.extend([(x, between), (next_x, between)]);
-            x = next_x;
-        }
-        points.push((x, 0.0));
-        points
+        let (left, right) = (self.x - left, self.x + right);
+        let is_clear = servers.iter().all(|(_, enclosed)| *enclosed);
+        is_clear.then(|| vec![(left, 0.0), (left, top), (right, top), (right, 0.0)])
     }
+}
+
+/// The segments between `members` that stay `clearance` away from all `others`, and a dot for each
+/// member. Drawn with a wide stroke, they make an outline of the group.
+#[must_use]
+pub fn group_outline(members: &[Point], others: &[Point], clearance: f64) -> Vec<(Point, Point)> {
+    let is_clear = |(from, to): &(Point, Point)| {
+        let (dx, dy) = (to.0 - from.0, to.1 - from.1);
+        let distance = |(x, y): &Point| {
+            let along =
+                (((x - from.0) * dx + (y - from.1) * dy) / dx.hypot(dy).powi(2)).clamp(0.0, 1.0);
+            (from.0 + dx * along - x).hypot(from.1 + dy * along - y)
+        };
+        from == to || others.iter().all(|other| distance(other) >= clearance)
+    };
+    let pairs =
+        members.iter().enumerate().flat_map(|(n, from)| members[n..].iter().map(|to| (*from, *to)));
+    pairs.filter(is_clear).collect()
 }
 
 /// Keeps the line from returning to the base line between two steps if no server is there.

@@ -9,16 +9,24 @@ use super::{
 };
 use crate::{
     model::{Side, Tool},
-    scene::{FreeSpace, NodeGlyph, PartitionLine, Rect, Role, Scene},
+    scene::{
+        FreeSpace, NodeGlyph, PartitionLine, Rect, Role, Scene, geometry::Point, group_outline,
+    },
     t,
 };
 
 /// The side that the applications are on.
 const APP_SIDE: u8 = 1;
 
+/// The distance of an outline from the centres of its servers, in radii.
+const OUTLINE_REACH: f64 = 1.4;
+
 /// A partition that exists, or that is about to be made.
 pub(super) struct Partition {
-    line: PartitionLine,
+    /// Without a line, the far side gets an outline.
+    line: Option<PartitionLine>,
+    /// The centres of the servers on the far side.
+    far_servers: Vec<Point>,
     /// The side of each host.
     sides: Vec<u8>,
     /// The largest side above the line. Servers of further sides get a box each.
@@ -52,7 +60,12 @@ impl Partition {
             frame.servers = Rect::between((0.0, half.frame.servers.y), (frame.size.0, frame.floor));
         }
         let line = PartitionLine::new(&frame, scene.layout.radius, &servers);
-        Some(Self { line, sides, far_side, is_planned })
+        let far_servers = nodes
+            .iter()
+            .filter(|n| side_of(&sides, n) == far_side)
+            .map(|n| n.position.centre())
+            .collect();
+        Some(Self { line, far_servers, sides, far_side, is_planned })
     }
 
     /// The masters on a side that can vote. While an old master does not know that it was replaced,
@@ -70,14 +83,48 @@ impl Partition {
         !self.is_planned && scene.voters > 0 && scene.sentinel_side.is_none()
     }
 
+    fn is_minority(&self, scene: &Scene, side: u8) -> bool {
+        self.counts_votes(scene) && self.votes(scene, side) < scene.majority
+    }
+
     /// Draws the line, and tints each side that has no majority.
-    pub fn draw(&self, cx: ViewContext<'_>, nodes: &[&NodeGlyph], space: &mut FreeSpace) -> Html {
-        let (scene, d) = (&cx.run.scene, self.line.path());
-        self.line.segments().for_each(|(from, to)| space.avoid_line(from, to));
+    fn draw_line(&self, scene: &Scene, line: &PartitionLine, space: &mut FreeSpace) -> Html {
+        let d = line.path();
+        line.segments().for_each(|(from, to)| space.avoid_line(from, to));
         let tints = [(APP_SIDE, scene.frame.size.1), (self.far_side, scene.frame.ceiling + 2.0)]
             .into_iter()
-            .filter(|(side, _)| self.counts_votes(scene) && self.votes(scene, *side) < scene.majority)
+            .filter(|(side, _)| self.is_minority(scene, *side))
             .map(|(_, edge)| html! { <path class="partition-minority" d={format!("{d}V{edge}H0Z")} /> });
+        html! { <>{ for tints }<path class="partition-line" d={d.clone()} /></> }
+    }
+
+    /// Draws an outline around the far side: a wide stroke, with a narrower one on top.
+    fn draw_outline(&self, scene: &Scene, nodes: &[&NodeGlyph]) -> Html {
+        let centres = nodes.iter().map(|n| n.position.centre());
+        let others: Vec<Point> = centres.filter(|at| !self.far_servers.contains(at)).collect();
+        let reach = scene.layout.radius * OUTLINE_REACH;
+        let parts = group_outline(&self.far_servers, &others, reach + scene.layout.radius * 0.8);
+        let segment =
+            |((x1, y1), (x2, y2)): (Point, Point)| format!("M{x1:.1} {y1:.1}L{x2:.1} {y2:.1}");
+        let d: String = parts.into_iter().map(segment).collect();
+        let inside = classes!(
+            "partition-inside",
+            self.is_minority(scene, self.far_side).then_some("partition-tinted")
+        );
+        html! {
+            <g class="partition-outline">
+                <path d={d.clone()} stroke-width={(2.0 * reach + 5.0).to_string()} />
+                <path class={inside} {d} stroke-width={(2.0 * reach).to_string()} />
+            </g>
+        }
+    }
+
+    /// Draws what divides the sides.
+    pub fn draw(&self, cx: ViewContext<'_>, nodes: &[&NodeGlyph], space: &mut FreeSpace) -> Html {
+        let divider = match &self.line {
+            Some(line) => self.draw_line(&cx.run.scene, line, space),
+            None => self.draw_outline(&cx.run.scene, nodes),
+        };
         let boxes = nodes.iter().filter(|n| self.further_side(n).is_some()).map(|n| {
             let Rect { x, y, width, height } = n.position.bounds().grown(n.position.r * 0.2);
             space.take(Rect { x, y, width, height });
@@ -85,7 +132,7 @@ impl Partition {
         });
         html! {
             <g class={classes!("partition", self.is_planned.then_some("partition-planned"))} data-testid="wall">
-                { for tints }<path class="partition-line" d={d.clone()} />{ for boxes }
+                { divider }{ for boxes }
             </g>
         }
     }
@@ -112,17 +159,19 @@ impl Partition {
         let (frame, name) = (&cx.run.scene.frame, t!(cx.messages, "stage-partition"));
         let font = frame.label_size();
         let size = (Style::Strong.width(frame, &name) + font * 1.6, font * 1.6);
-        let along = self.line.segments().rev().flat_map(|(from, to)| {
-            (1..10).map(move |step| {
-                let part = f64::from(step) / 10.0;
-                (to.0 + (from.0 - to.0) * part, to.1 + (from.1 - to.1) * part)
-            })
-        });
+        let along =
+            self.line.iter().flat_map(PartitionLine::segments).rev().flat_map(|(from, to)| {
+                (1..10).map(move |step| {
+                    let part = f64::from(step) / 10.0;
+                    (to.0 + (from.0 - to.0) * part, to.1 + (from.1 - to.1) * part)
+                })
+            });
         let candidates = [0.0, -0.45, 0.45].into_iter();
         let along: Vec<_> = along.collect();
         let candidates = candidates.flat_map(|shift| {
             along.iter().map(move |(x, y)| Rect::centred((*x, y + shift * size.1), size))
         });
+        let candidates = candidates.chain(self.beside_outline(&cx.run.scene, space, size));
         let place = space.place_first(candidates.clone()).or_else(|| space.force(candidates))?;
         let [x, y, width, height, rx] =
             [place.x, place.y, size.0, size.1, size.1 / 2.0].map(|n| format!("{n:.1}"));
@@ -133,6 +182,13 @@ impl Partition {
                 <text x={format!("{text_x:.1}")} y={format!("{:.1}", text_y + font * 0.36)}>{ name }</text>
             </g>
         })
+    }
+
+    /// Places for a label at the outline, if there is one.
+    fn beside_outline(&self, scene: &Scene, space: &FreeSpace, size: (f64, f64)) -> Vec<Rect> {
+        let side = 2.0 * scene.layout.radius * OUTLINE_REACH;
+        let servers = self.far_servers.iter().filter(|_| self.line.is_none());
+        servers.flat_map(|at| space.around(Rect::centred(*at, (side, side)), size)).collect()
     }
 
     /// Says whether a side has the majority, near the left end of the line.
@@ -150,9 +206,27 @@ impl Partition {
             vec![title.clone().then(Style::Plain, format!("· {count}"))],
             title.wrap(frame, 0.0),
         ];
-        let (start, is_below) = (*self.line.points.first()?, side == APP_SIDE);
+        let draw = |lines: &[Line], place| {
+            html! {
+                <g class="partition-side" data-testid="partition-side" data-votes={votes.to_string()}>{ text::draw(frame, lines, place, 0.0) }</g>
+            }
+        };
+        let Some(line) = &self.line else {
+            let place = if side == APP_SIDE {
+                t!(w, "stage-outside-outline")
+            } else {
+                t!(w, "stage-inside-outline")
+            };
+            let lines = [Line::plain(place), title, Line::plain(count)];
+            let corner = (if side == APP_SIDE { frame.size.0 } else { 0.0 }, frame.ceiling);
+            return Some(draw(
+                &lines,
+                space.place_first(space.near(corner, text::size(frame, &lines)))?,
+            ));
+        };
+        let (start, is_below) = (*line.points.first()?, side == APP_SIDE);
         let is_on_side = |rect: &Rect| {
-            self.line.is_below(rect.centre()) == is_below && !self.line.crosses(&rect.grown(2.0))
+            line.is_below(rect.centre()) == is_below && !line.crosses(&rect.grown(2.0))
         };
         let at_edge = |size: (f64, f64)| {
             let beside_line = if is_below { start.1 + 8.0 } else { start.1 - size.1 - 8.0 };
@@ -166,9 +240,7 @@ impl Partition {
             let size = text::size(frame, lines);
             let candidates = if is_at_edge { at_edge(size) } else { space.near(start, size) };
             let place = space.place_first(candidates.into_iter().filter(is_on_side))?;
-            Some(html! {
-                <g class="partition-side" data-testid="partition-side" data-votes={votes.to_string()}>{ text::draw(frame, lines, place, 0.0) }</g>
-            })
+            Some(draw(lines, place))
         })
     }
 }
