@@ -8,12 +8,15 @@ use super::{
     text::{self, Line, Style},
 };
 use crate::{
+    model::{PanelSize, Row},
     scene::{CommandExchange, FreeSpace, Rect},
     t,
 };
 
 /// The most commands shown.
 const COMMANDS_MAX: usize = 5;
+/// The most lines shown of a reply below the buttons.
+const REPLY_LINES_MAX: usize = 3;
 /// The most characters shown of a reply.
 const REPLY_CHARS_MAX: usize = 64;
 
@@ -56,26 +59,36 @@ fn has_room(cx: ViewContext<'_>) -> bool {
     ![Layer::App, Layer::Apps, Layer::Shell].iter().any(|layer| staging.shows(layer))
 }
 
-/// Lists the latest commands below a lesson's buttons on a phone, where the terminal is out of sight
-/// and the stage is full.
+/// Lists the screen's commands below a lesson's buttons on a phone, if the terminal is folded or a
+/// figure covers the stage.
 pub(in crate::view) fn latest_commands(cx: ViewContext<'_>) -> Option<Html> {
-    let is_covered = cx.page.staging.figure().is_some();
-    if !cx.page.settings.narrow || has_room(cx) && !is_covered {
-        return None;
-    }
-    let has_arrows = applications::reader(cx).is_some() && !is_covered;
-    let all = cx.run.details.exchanges.iter().filter(|one| one.is_admin() || !has_arrows);
-    let item = |one: &CommandExchange| {
-        html! {
-            <li>
-                { format!("{}> {}", cx.run.picture.port(one.host), format_command(cx, one)) }
-                if let Some(reply) = &one.answer { <b>{ " → " }{ truncate_reply(cx, reply, REPLY_CHARS_MAX) }</b> }
-            </li>
+    let page = cx.page;
+    let item = |command: String, reply: &str| {
+        let mut lines: Vec<&str> = reply.lines().collect();
+        if lines.len() > REPLY_LINES_MAX {
+            lines.splice(REPLY_LINES_MAX.., ["…"]);
         }
+        html! { <li>{ command }<b>{ lines.join("\n") }</b></li> }
     };
-    let latest: Vec<Html> = all.rev().take(COMMANDS_MAX).map(item).collect();
-    (!latest.is_empty()).then(|| {
-        html! { <ul class="lesson-commands" data-testid="latest-commands">{ for latest.into_iter().rev() }</ul> }
+    let newest_first: Vec<Html> = if !page.settings.narrow {
+        return None;
+    } else if page.shows_terminal() && page.terminal_size() == PanelSize::Folded {
+        let rows = page.transcript().into_iter().rev().map_while(|row| match row {
+            Row::Command(one) => Some(item(format!("{} {}", one.prompt(), one.line), &one.output)),
+            Row::Separator(_) => None,
+        });
+        rows.take(COMMANDS_MAX).collect()
+    } else if !page.shows_terminal() && page.staging.figure().is_some() {
+        let rows = cx.run.details.exchanges.iter().rev().map(|one| {
+            let command = format!("{}> {}", cx.run.picture.port(one.host), format_command(cx, one));
+            item(command, one.answer.as_deref().unwrap_or_default())
+        });
+        rows.take(COMMANDS_MAX).collect()
+    } else {
+        return None;
+    };
+    (!newest_first.is_empty()).then(|| {
+        html! { <ul class="lesson-commands" data-testid="latest-commands">{ for newest_first.into_iter().rev() }</ul> }
     })
 }
 
