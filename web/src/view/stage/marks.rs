@@ -154,6 +154,9 @@ pub(super) fn replicated_fraction(cx: ViewContext<'_>, n: &NodeGlyph) -> f64 {
     if !shard.clone().any(has_keys) {
         return 1.0;
     }
+    if n.up && !has_keys(n) {
+        return 0.0;
+    }
     // A restarted master resets its offset, so the replica's lag is unknown.
     if n.repl.is_some_and(|repl| !repl.comparable) {
         let is_empty =
