@@ -62,6 +62,7 @@ pub(crate) async fn check_lab_layout(page: &Page, problems: &mut Vec<String>) {
         ("cluster", "action-join"),
         ("network", "action-wall"),
         ("programs", "action-program"),
+        ("programs", "action-lock"),
         ("settings", "set-timeout"),
         ("view", "zoom-in"),
         ("version", "version"),

@@ -22,6 +22,7 @@ mod hosting;
 mod keyboard;
 mod lab;
 mod lab_actions;
+mod lab_applications;
 mod lab_results;
 mod lesson_figures;
 mod lessons;

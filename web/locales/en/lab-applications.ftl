@@ -3,7 +3,7 @@
 form-lines = The same in the terminal:
 action-lock = Lock holders
 action-lock-about = Two applications compete for one lock
-form-lock = A and B take turns with one lock, which expires after { $a } s. They take it { $b } and write to a database { $c }
+form-lock = A and B take turns with one lock, which expires after { $a } s. Each works for { $d } s. They take it { $b } and write to a database { $c }
 choice-lock-master = on one master
 choice-lock-wait = on a master and its replica (WAIT 1)
 choice-lock-redlock = with Redlock, on independent servers

@@ -3,7 +3,7 @@
 form-lines = 对应的终端命令：
 action-lock = 分布式锁
 action-lock-about = 两个应用争抢同一把锁
-form-lock = A 和 B 轮流持有一把锁，锁在 { $a } 秒后过期。加锁方式：{ $b }。写数据库时：{ $c }
+form-lock = A 和 B 轮流持有一把锁，锁在 { $a } 秒后过期，每次业务耗时 { $d } 秒。加锁方式：{ $b }。写数据库时：{ $c }
 choice-lock-master = 只在一个主节点加锁
 choice-lock-wait = 等从节点确认（WAIT 1）
 choice-lock-redlock = Redlock，使用多台独立服务器

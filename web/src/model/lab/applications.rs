@@ -4,7 +4,7 @@
 
 use slotscope_core::{
     sim::{
-        NodePlan, Operation, Plan, Runs, Unit,
+        NodePlan, Operation, Plan, Runs,
         apps::{AppKind, AppOperation},
     },
     slot::key_slot,
@@ -30,8 +30,6 @@ const CHANNEL: &str = "foo";
 const REDLOCK_PORTS: [u16; 5] = [7000, 7001, 7002, 7003, 7004];
 /// Redlock needs at least this many independent servers.
 const REDLOCK_SERVERS_MIN: usize = 3;
-/// A holder works for this much of each second of its lease, so it normally finishes in time.
-const WORK_MS_PER_SECOND: u64 = 800;
 
 /// A form for named applications or for replication. Submitting it again replaces its settings.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -83,7 +81,12 @@ impl AppForm {
         let choice = |all: &'static [&'static str]| (FormField::Choice(all), all[0]);
         let number = |min, max, default| (FormField::Number(min, max), default);
         match self {
-            Self::Lock => vec![number(1, 600, "15"), choice(LOCK_MODES), choice(FENCING)],
+            Self::Lock => vec![
+                number(1, 600, "15"),
+                choice(LOCK_MODES),
+                choice(FENCING),
+                number(1, 600, "12"),
+            ],
             Self::Reader => vec![number(20, 60_000, "500"), choice(READ_SOURCES)],
             Self::Load => vec![number(1, 2000, "200"), number(0, 100, "60"), choice(HOT_KEY_MODES)],
             Self::Pipeline => vec![number(20, 60_000, "1000"), choice(RESEND_MODES)],
@@ -99,7 +102,7 @@ impl AppForm {
         let text = |at: usize| values.get(at).map_or("", |value| value.trim());
         let number = |at| text(at).parse::<u32>().unwrap_or_default();
         match self {
-            Self::Lock => lock_lines(run, number(0), text(1), text(2)),
+            Self::Lock => lock_lines(run, number(0), number(3), text(1), text(2)),
             Self::Reader => {
                 let source = match text(1) {
                     "read-master" => "master",
@@ -163,7 +166,7 @@ impl AppForm {
     }
 }
 
-fn lock_lines(run: &Run, lease_s: u32, mode: &str, fencing: &str) -> Vec<String> {
+fn lock_lines(run: &Run, lease_s: u32, work_s: u32, mode: &str, fencing: &str) -> Vec<String> {
     let mode = match mode {
         "lock-wait" => " wait 1".into(),
         "lock-redlock" => {
@@ -173,9 +176,8 @@ fn lock_lines(run: &Run, lease_s: u32, mode: &str, fencing: &str) -> Vec<String>
         _ => String::new(),
     };
     let fencing = if fencing == "fencing" { " fencing external" } else { "" };
-    let work = Unit::Millis.format(u64::from(lease_s) * WORK_MS_PER_SECOND);
     ["A", "B"]
-        .map(|app| format!("lock start {app} lease {lease_s}s work {work}{mode}{fencing}"))
+        .map(|app| format!("lock start {app} lease {lease_s}s work {work_s}s{mode}{fencing}"))
         .into()
 }
 

@@ -41,7 +41,8 @@ pub(super) fn form(cx: ViewContext<'_>, form: &Form) -> Html {
     };
     let args: Vec<_> = ARGUMENTS.into_iter().zip(placeholders.map(Into::into)).collect();
     // The fourth field, the migration method, exists only if the cluster supports two.
-    let id = if form.values.len() == 4 { "move-how" } else { form.kind.id() };
+    let has_method = form.kind == FormKind::Reshard && form.values.len() == 4;
+    let id = if has_method { "move-how" } else { form.kind.id() };
     let text = w.format(&format!("form-{id}"), &args);
     let parts = text.split(FIELD_DELIMITER).enumerate().map(|(n, part)| {
         let at = part.parse::<usize>().ok().filter(|_| n % 2 == 1);
