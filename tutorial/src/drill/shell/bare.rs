@@ -110,6 +110,7 @@ impl Interpreter<'_> {
             "ping" => rest.first().is_none_or(|word| self.port(word).is_err()),
             "wait" => rest.len() == 2,
             "time" => rest.is_empty(),
+            "sync" => rest.is_empty() || self.is_drill(),
             "sort" => !rest.iter().any(|word| word.contains('/')),
             _ => true,
         }
