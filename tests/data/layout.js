@@ -103,6 +103,13 @@ for (const stage of document.querySelectorAll('[data-testid=stage]')) {
   }
 }
 
+// A figure keeps its text inside its frame. In a lesson, it needs no scrolling.
+for (const panel of document.querySelectorAll('[data-testid=figure-panel]')) {
+  const list = panel.parentElement;
+  if (panel.scrollWidth > panel.clientWidth + 1) found.add('the figure is wider than its frame');
+  if (panel.closest('.on-lesson') && list.scrollHeight > list.clientHeight + 1) found.add('the figure is higher than the stage');
+}
+
 // Readers overlook answers that they have to scroll to.
 for (const answer of document.querySelectorAll('[data-testid=lesson-answer]')) {
   const { top, bottom } = answer.getBoundingClientRect();
@@ -110,14 +117,17 @@ for (const answer of document.querySelectorAll('[data-testid=lesson-answer]')) {
   if ((top + bottom) / 2 > edge) found.add(`an answer below the edge: “${short(answer.textContent)}”`);
 }
 
-// The cluster must fill at least half of the stage's height or width.
+// The cluster must fill half of the stage's height, unless it already fills most of its width. A terminal or a
+// figure makes the stage low or narrow, so there half of the width is enough.
 const nodes = [...document.querySelectorAll('[data-testid=node]')].map((node) => node.getBoundingClientRect());
 const stage = document.querySelector('[data-testid=stage]');
-if (stage && nodes.length > 3) {
+if (stage?.checkVisibility() && nodes.length > 3) {
   const height = Math.max(...nodes.map((node) => node.bottom)) - Math.min(...nodes.map((node) => node.top));
   const width = Math.max(...nodes.map((node) => node.right)) - Math.min(...nodes.map((node) => node.left));
-  const share = Math.max(height / stage.clientHeight, width / stage.clientWidth);
-  if (share < 0.5) found.add(`the cluster takes ${Math.round(share * 100)} % of its stage`);
+  const isShared = root.querySelector(innerWidth >= 1024 ? '.terminal, .figure-panels' : '.figure-panels');
+  const isWide = width / stage.clientWidth >= (isShared ? 0.5 : 0.75);
+  const share = height / stage.clientHeight;
+  if (share < 0.5 && !isWide) found.add(`the cluster takes ${Math.round(share * 100)} % of its stage`);
 }
 scrollTo({ top: scrolled, behavior: 'instant' });
 return [...found];
