@@ -7,7 +7,7 @@ happened-started = { $port } started
 happened-ended = { $port } stopped
 number-unknown = unknown
 
-why-none = Choose an event here, on the timeline or in the server logs to see why it happened.
+why-none = When a server decides something, choose that event here, on the timeline or in the server logs to see why. What applications did is listed under Events.
 why-no-answer = This server is not running, so it makes no decisions.
 why-recent = Latest decisions
 why-decision = decision

@@ -10,11 +10,11 @@ hashing-ring = { $n ->
     }
 hashing-arcs = Each server stores the keys on the arc of its colour.
 hashing-share-moved = { $percent }% of the keys have moved.
-hashing-slot-table = Slots of each master
+hashing-slot-table = Slots of each master, from 0 to 16383
 hashing-slots = { $n } ({ $percent }%)
 hashing-slots-moved = Slots with a new owner: { $n } ({ $percent }%)
-hashing-heartbeat = One heartbeat in a small cluster (Redis 7.0)
+hashing-heartbeat = One heartbeat, with gossip about three servers
 hashing-heartbeat-size = { $slots } slots take { $bitmap } of { $bytes } bytes
-hashing-per-master = With { $masters } masters: { $low } or { $high } slots each
+hashing-per-master = { $masters } masters would own { $low } or { $high } slots each
 hashing-bitmap = one bit for each slot
 hashing-rest = everything else

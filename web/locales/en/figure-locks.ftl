@@ -2,7 +2,7 @@
 
 locks-title = Who holds the lock?
 locks-holders = { $n } holders
-locks-axis = time → ({ $seconds } s in all)
+locks-axis = time → ({ $seconds } s shown)
 locks-lease = time left
 locks-held = held
 locks-shared = held twice
@@ -24,7 +24,7 @@ locks-master = master
 locks-replica = replica
 locks-cut-off = link cut
 locks-frozen = frozen
-locks-dead = dead
+locks-dead = stopped
 locks-key = lock
 locks-no-key = no lock
 locks-counter = counter: { $n }

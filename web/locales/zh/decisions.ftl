@@ -7,7 +7,7 @@ happened-started = { $port } 启动
 happened-ended = { $port } 退出
 number-unknown = 还不知道
 
-why-none = 在这里、时间线或节点日志里选择一个事件，查看它的原因。
+why-none = 在这里、时间线或节点日志里选择一个事件，查看它的原因。应用做了什么，见「事件」。
 why-no-answer = 这个节点没有运行，不会做任何判断。
 why-recent = 最近的关键事件
 why-decision = 判断

@@ -10,10 +10,10 @@ hashing-ring = { $n ->
     }
 hashing-arcs = 每个节点负责同色圆弧上的键。
 hashing-share-moved = { $percent }% 的键要迁移。
-hashing-slot-table = 各主节点的槽数
+hashing-slot-table = 各主节点的槽（从左到右：0 到 16383）
 hashing-slots = { $n }（{ $percent }%）
 hashing-slots-moved = 换了节点的槽：{ $n } 个（{ $percent }%）
-hashing-heartbeat = 小集群里的一条心跳（Redis 7.0）
+hashing-heartbeat = 一条心跳（附带三个节点的 Gossip 消息）
 hashing-heartbeat-size = { $slots } 个槽：共 { $bytes } 字节，位图占 { $bitmap }
 hashing-per-master = 分给 { $masters } 个主节点：各得 { $low } 或 { $high } 个槽
 hashing-bitmap = 位图：每个槽一位

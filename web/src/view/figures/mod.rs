@@ -38,6 +38,7 @@ pub(super) fn stage_with_figures(cx: ViewContext<'_>, canvas: &NodeRef) -> Html 
             figures={figures.collect::<Vec<_>>()}
             has_servers={staging.shows(&Layer::Nodes)}
             figure_label={t!(w, "figures-show-figure")}
+            scroll_label={t!(w, "figures-scroll")}
             servers_label={t!(w, "figures-show-servers")}
         />
     }
@@ -82,6 +83,7 @@ struct StageRowProps {
     has_servers: bool,
     figure_label: AttrValue,
     servers_label: AttrValue,
+    scroll_label: AttrValue,
 }
 
 /// A lesson on a phone has room for the figure or the servers, so it gets a switch.
@@ -108,6 +110,7 @@ fn StageRow(props: &StageRowProps) -> Html {
                 <section class="figure-panels" tabindex="0" aria-label={props.figure_label.clone()}>
                     <h2 class="unseen">{ &props.figure_label }</h2>
                     { for props.figures.iter().cloned() }
+                    if props.figures.len() > 1 { <p class="figure-more">{ &props.scroll_label }</p> }
                 </section>
             }
             if has_figures && props.has_servers {

@@ -61,6 +61,7 @@ pub(super) fn clients(cx: ViewContext<'_>, space: &mut FreeSpace) -> Html {
 pub(super) fn tick_legend(cx: ViewContext<'_>, space: &mut FreeSpace) -> Option<Html> {
     let (staging, frame, w) = (&cx.page.staging, &cx.run.scene.frame, cx.messages);
     let has_ticks = cx.page.route.is_lesson()
+        && cx.page.route != Route::Start
         && staging.shows(&Layer::App)
         && staging.has_room(Highlight::App)
         && !staging.shows(&Layer::Waits)
@@ -72,7 +73,10 @@ pub(super) fn tick_legend(cx: ViewContext<'_>, space: &mut FreeSpace) -> Option<
     lines.extend((stats.lost > 0).then(|| Line::new(Style::Alarm, t!(w, "app-ticks-lost"))));
     let app =
         Rect::centred((frame.centre.0, frame.app_row.0), (frame.app_row.1, 2.0 * APP_HALF_HEIGHT));
-    let place = space.place(space.around(app, text::size(frame, &lines)))?;
+    let mut places = space.around(app, text::size(frame, &lines));
+    // Above the application, it could be taken for a server's label.
+    places.sort_by_key(|place| place.bottom() <= app.y);
+    let place = space.place_first(places)?;
     Some(text::draw(frame, &lines, place, frame.centre.0))
 }
 

@@ -87,7 +87,7 @@ fn drawing(cx: ViewContext<'_>) -> Html {
     html! {
         <>
             if let Some(partition) = &partition { { partition.draw(cx, &shown, space) } }
-            if on(Layer::Ruler) { { ruler::ruler(cx) } }
+            if on(Layer::Ruler) && !cx.run.has_only_independent_servers() { { ruler::ruler(cx) } }
             if let Some(half) = &scene.sentinel_side { { sentinels::sentinel_side(cx, half) } }
             if let Some(slot) = staging.slot() { { slot_detail::slot_detail(cx, slot) } }
             if on(Layer::Formula) { { slot_formula::slot_formula(cx) } }

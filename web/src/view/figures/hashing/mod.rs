@@ -2,7 +2,8 @@
 
 mod ring;
 
-use slotscope_core::slot::SLOTS;
+use slotscope_core::slot::{SLOTS, Slot, key_slot};
+use slotscope_tutorial::Layer;
 use slotscope_tutorial::hashing::{
     self, Heartbeat, MODULO_PERIOD, SERVERS, VIRTUAL_NODES, percent, port,
 };
@@ -67,16 +68,35 @@ fn modulo(cx: ViewContext<'_>, servers: u8) -> Html {
     }
 }
 
-/// Each master's share of the slots in the run, and the share that has moved.
+/// Each master's ranges of slots in the run, and the share that has moved.
 fn slots(cx: ViewContext<'_>) -> Html {
     let (picture, w) = (&cx.run.picture, cx.messages);
+    let position = |slot: u16| f64::from(slot) * 100.0 / f64::from(SLOTS);
+    let range = |(first, last): &(Slot, Slot)| {
+        let (left, width) = (position(first.get()), position(last.get() - first.get() + 1));
+        html! { <i style={format!("left:{left:.2}%;width:{width:.2}%")} /> }
+    };
+    let marked = cx.page.staging.layers.iter().flatten().find_map(|layer| match layer {
+        Layer::Key(key) => Some((key, key_slot(key.as_bytes()))),
+        _ => None,
+    });
     let rows = picture.present_hosts().filter_map(|host| {
         let me = picture.view(host).filter(|view| view.peers.len() > 1)?.myself();
         let count: u64 =
             me.slots.iter().map(|(first, last)| u64::from(last.get() - first.get()) + 1).sum();
         let share = percent(count, SLOTS.into());
         let label = t!(w, "hashing-slots", n = count, percent = share);
-        Some(share_row(picture.port(host), picture.letter(host), share, label))
+        let own_key = marked.filter(|(_, slot)| me.slots.iter().any(|(first, last)| (first..=last).contains(&slot)));
+        Some(html! {
+            <>
+                <b>{ picture.port(host) }</b>
+                <div class={classes!("hashing-ranges", ViewContext::shard_class(picture.letter(host)))}>
+                    { for me.slots.iter().map(range) }
+                    if let Some((key, slot)) = own_key { <code style={format!("left:{:.2}%", position(slot.get()))}>{ key }</code> }
+                </div>
+                <span>{ label }</span>
+            </>
+        })
     });
     let servers = cx.run.sim.world().plan().nodes.iter().zip(&picture.views);
     let moved: u64 = servers
@@ -89,17 +109,6 @@ fn slots(cx: ViewContext<'_>) -> Html {
             <h3>{ t!(w, "hashing-slot-table") }</h3>
             <div class="hashing-shares">{ for rows }</div>
             <p class="hashing-total">{ t!(w, "hashing-slots-moved", n = moved, percent = percent(moved, SLOTS.into())) }</p>
-        </>
-    }
-}
-
-/// A server with a bar that is full at a share of 50 percent.
-fn share_row(port: u16, shard: Option<u8>, share: u64, label: String) -> Html {
-    html! {
-        <>
-            <b>{ port }</b>
-            <i class={classes!(ViewContext::shard_class(shard))} style={format!("width:{}%", (share * 2).min(100))} />
-            <span>{ label }</span>
         </>
     }
 }

@@ -5,11 +5,10 @@ use std::f64::consts::TAU;
 use slotscope_tutorial::hashing::{RING_SIZE, Ring, RingArc, SERVERS, percent, port};
 use yew::prelude::*;
 
-use super::share_row;
 use crate::{t, view::ViewContext};
 
 const RADIUS: f64 = 60.0;
-const LABEL_RADIUS: f64 = 87.0;
+const LABEL_RADIUS: f64 = 90.0;
 
 pub(super) fn ring(cx: ViewContext<'_>, servers: u8, points: u16) -> Html {
     let (w, has_grown) = (cx.messages, servers > SERVERS);
@@ -22,13 +21,18 @@ pub(super) fn ring(cx: ViewContext<'_>, servers: u8, points: u16) -> Html {
     let row = |server| {
         let (old, new) = (share(&before, server), share(&ring, server));
         let label = if old == new { format!("{new}%") } else { format!("{old} → {new}%") };
-        share_row(port(server), Some(server), new, label)
+        // The bar is full at a share of 50 percent.
+        let (class, style) = (
+            classes!(ViewContext::shard_class(Some(server))),
+            format!("width:{}%", (new * 2).min(100)),
+        );
+        html! { <><b>{ port(server) }</b><i {class} {style} /><span>{ label }</span></> }
     };
     html! {
         <>
             <h3>{ t!(w, "hashing-ring", n = points) }</h3>
             <div class="hashing-ring">
-                <svg viewBox="-106 -96 212 192" aria-hidden="true">
+                <svg viewBox="-110 -98 220 196" aria-hidden="true">
                     { for (0..servers).map(arcs) }
                     if points == 1 { { for ring.arcs.iter().map(server_point) } }
                     <path class="hashing-direction" d="M-21-21A30 30 0 1 1 0 30m7-6-7 6 7 5" />
