@@ -69,3 +69,30 @@ log-words = The wording of the log
     .redis = the log says master, and names a node by its ID
     .redis-7-2 = the log says master; the ID of a node is followed by its name in brackets, or () if it has none
     .valkey-8 = the log says primary instead of master; since 9.1, the ID of a node is followed by its address
+
+backlog-default = The default size of the backlog
+    .redis = repl-backlog-size is 1 MB
+    .valkey-8 = repl-backlog-size is 10 MB
+
+sync-buffer = Where new writes wait during a full sync
+    .redis = in the output buffer on the master
+    .redis-8 = in a diskless sync, first on the replica (repl-rdb-channel), and on the master once the replica's buffer is full
+    .valkey-8 = on the master; with dual-channel-replication-enabled yes, first on the replica
+
+compare-and-delete = Deleting a key only if it has a given value
+    .redis = there is no command for it: use a Lua script, or WATCH with a transaction
+    .redis-8-4 = DELEX key IFEQ value
+    .valkey-9 = DELIFEQ key value
+
+lazy-delete = Deleting a big key
+    .redis = by default, DEL frees the memory before it replies, and all other clients wait
+    .valkey-8 = by default, DEL frees the memory of a big key in the background, as UNLINK does
+
+load-statistics = Finding busy slots and keys
+    .redis = there are no statistics for each slot; redis-cli --hotkeys needs an LFU eviction policy
+    .redis-8-2 = CLUSTER SLOT-STATS shows the CPU time and traffic of each slot, once cluster-slot-stats-enabled is set
+    .redis-8-6 = CLUSTER SLOT-STATS shows busy slots, and HOTKEYS finds busy keys under any eviction policy
+
+cluster-scan = Listing all keys of a cluster
+    .redis = run SCAN on every master, each with its own cursor
+    .valkey-9-1 = CLUSTERSCAN covers all masters with one cursor; the client has to follow MOVED

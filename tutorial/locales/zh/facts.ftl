@@ -67,3 +67,30 @@ log-words = 日志的用词
     .redis = 日志里主节点写作 master，节点用 ID 表示
     .redis-7-2 = 日志里主节点写作 master；节点 ID 后面的括号里是它的名字，没有名字就是 ()
     .valkey-8 = 日志里主节点写作 primary，不写 master；从 9.1 起，节点 ID 后面还有它的地址
+
+backlog-default = 复制积压缓冲区的默认大小
+    .redis = repl-backlog-size 为 1 MB
+    .valkey-8 = repl-backlog-size 为 10 MB
+
+sync-buffer = 全量同步期间，新写入在哪里排队
+    .redis = 在主节点的输出缓冲区里
+    .redis-8 = 无盘复制时先缓存在从节点上（repl-rdb-channel），从节点存满后才在主节点上排队
+    .valkey-8 = 在主节点上；设置 dual-channel-replication-enabled yes 后，先缓存在从节点上
+
+compare-and-delete = 值相等时才删除键
+    .redis = 没有专门的命令，要用 Lua 脚本，或者 WATCH 加事务
+    .redis-8-4 = 用 DELEX key IFEQ value
+    .valkey-9 = 用 DELIFEQ key value
+
+lazy-delete = 删除大 key
+    .redis = 默认情况下，DEL 释放完内存才响应，其他客户端都要等待
+    .valkey-8 = 默认情况下，DEL 和 UNLINK 一样，在后台释放大 key 的内存
+
+load-statistics = 查找繁忙的槽和键
+    .redis = 没有按槽的统计；redis-cli --hotkeys 需要 LFU 淘汰策略
+    .redis-8-2 = 设置 cluster-slot-stats-enabled 之后，CLUSTER SLOT-STATS 能显示每个槽的 CPU 时间和流量
+    .redis-8-6 = CLUSTER SLOT-STATS 能显示繁忙的槽；HOTKEYS 能找出繁忙的键，不限淘汰策略
+
+cluster-scan = 遍历集群里所有的键
+    .redis = 在每个主节点上分别执行 SCAN，各用各的游标
+    .valkey-9-1 = CLUSTERSCAN 用一个游标就能遍历所有主节点，客户端要跟随 MOVED
