@@ -168,7 +168,7 @@ fn results_have_every_answer_of_every_student() {
     state.hand_in("key2", request!({ "run": "#/lab?run=a" })).unwrap();
     assert_eq!(
         state.results(Lang::En),
-        "\u{feff}Number,Name,Questions answered,Runs handed in,Lesson 8: Is it down?,Lesson 11: And/or now?\r\n\
+        "\u{feff}Number,Name,Questions answered,Runs handed in,Lesson 8: Is it down?,Lesson 15: And/or now?\r\n\
          1,王小明,2,0,Yes,\"No, never\"\r\n\
          2,'=1+1,1,0,\"No, never\",\r\n\
          3,\"Lovelace, \"\"Ada\"\"\",0,1,,\r\n"
