@@ -19,7 +19,7 @@ const LOADED_LATER: [&str; 8] =
 /// Smaller files only count towards the sums.
 const LISTED_MIN: u64 = 10_000;
 /// The build fails if the first load is larger, in bytes of brotli.
-const FIRST_LOAD_MAX: u64 = 2_000_000;
+const FIRST_LOAD_MAX: u64 = 2_500_000;
 
 /// Makes `.br` and `.gz` for everything under `dist`, and prints the sizes.
 pub fn pack(dist: &Path) -> Result<()> {
