@@ -211,28 +211,36 @@ impl Partition {
                 <g class="partition-side" data-testid="partition-side" data-votes={votes.to_string()}>{ text::draw(frame, lines, place, 0.0) }</g>
             }
         };
+        let is_below = side == APP_SIDE;
+        // The stage keeps room free above the servers, and left of the application.
+        let reserved = |size: (f64, f64)| {
+            let y = if is_below { frame.app_row.0 - size.1 / 2.0 } else { frame.ceiling + 4.0 };
+            Rect::new((frame.ruler.0.max(12.0), y), size)
+        };
         let Some(line) = &self.line else {
-            let place = if side == APP_SIDE {
+            let location = if is_below {
                 t!(w, "stage-outside-outline")
             } else {
                 t!(w, "stage-inside-outline")
             };
-            let lines = [Line::plain(place), title, Line::plain(count)];
-            let corner = (if side == APP_SIDE { frame.size.0 } else { 0.0 }, frame.ceiling);
-            return Some(draw(
-                &lines,
-                space.place_first(space.near(corner, text::size(frame, &lines)))?,
-            ));
+            let located = [
+                vec![Line::plain(location.clone()), title, Line::plain(count.clone())],
+                vec![Line::plain(location).then(Style::Strong, count)],
+            ];
+            return located.iter().chain(&forms).find_map(|lines| {
+                let size = text::size(frame, lines);
+                let first = reserved(size);
+                let candidates = [first].into_iter().chain(space.near(first.centre(), size));
+                Some(draw(lines, space.place_first(candidates)?))
+            });
         };
-        let (start, is_below) = (*line.points.first()?, side == APP_SIDE);
+        let start = *line.points.first()?;
         let is_on_side = |rect: &Rect| {
             line.is_below(rect.centre()) == is_below && !line.crosses(&rect.grown(2.0))
         };
         let at_edge = |size: (f64, f64)| {
             let beside_line = if is_below { start.1 + 8.0 } else { start.1 - size.1 - 8.0 };
-            let at_border =
-                if is_below { frame.app_row.0 - size.1 / 2.0 } else { frame.ceiling + 4.0 };
-            [beside_line, at_border].map(|y| Rect::new((frame.ruler.0.max(12.0), y), size)).to_vec()
+            vec![Rect { y: beside_line, ..reserved(size) }, reserved(size)]
         };
         let attempts =
             [true, false].into_iter().flat_map(|edge| forms.iter().map(move |form| (edge, form)));
